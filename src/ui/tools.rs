@@ -7,7 +7,7 @@
 use std::cell::Cell;
 
 use js_sys::{Function, Promise};
-use orrery_scene::internal::{Color, LiveClock, Outline, RunOptions, RunPicture};
+use orrery_scene::internal::{LiveClock, Outline, RunOptions, RunPicture};
 use wasm_bindgen::prelude::*;
 use yew::html::Scope;
 use yew::prelude::*;
@@ -32,7 +32,7 @@ use super::workers::{jobs, sweep_runner, task};
 use super::write;
 use crate::document::read_plain_link;
 use crate::scene::draw::display_list::HitTarget;
-use crate::scene::draw::theme::Theme;
+use crate::scene::draw::theme::{Hue, Theme};
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::session;
@@ -64,7 +64,7 @@ pub struct Watching {
     pub live_clock: fn(&Shown) -> LiveClock,
     /// Finds the glossary's terms in a text.
     pub glossary_terms: fn(&Shown, &str, &Callback<Input>) -> Terms,
-    pub colored_words: fn(&Shown) -> Vec<(String, Color)>,
+    pub colored_words: fn(&Shown) -> Vec<(String, Hue)>,
     /// Placeholder while the files of a run are fetched.
     pub loading_page: fn(&Shown, &LoadingView, bool, &Callback<Input>) -> Html,
     pub write_address: fn(&mut Address, &Session, HistoryEntry) -> String,

@@ -1,10 +1,9 @@
-//! The Timeline's options: folds, timestamps, and lanes that are hidden, moved, and grouped.
+//! The Timeline's options: timestamps, and lanes that are hidden, moved, and grouped.
 
 use orrery::model::ProcessId;
 use orrery::scene::draw::theme::Theme;
 use orrery::scene::input::lane_order::LaneOrder;
 use orrery::scene::input::scene_input::Selection;
-use orrery::scene::input::time_scale::TimeAxis;
 use orrery::scene::input::timestamps::{TimestampCache, TimestampKind};
 use orrery::session::{LaneMessage, RunMessage, SelectionMessage, Session, ViewMessage, outside};
 
@@ -17,30 +16,6 @@ fn at(mut session: Session, event: u32) -> Session {
 }
 
 const WIDE: (f32, f32) = (1046.0, 350.0);
-
-/// Heartbeats of an idle leader fold into counts; the numbers of the axis stay true.
-#[test]
-fn quiet_stretches_fold() {
-    let mut session = at(open("raft", "cold-start"), 30);
-    session.record_to(240);
-    session.playback.event = 120;
-    session.handle(ViewMessage::ToggleQuiet);
-    assert!(session.view.looks.quiet);
-    let time_scale = session.time_scale();
-    let (last, mut folded) = (session.recording().last(), 0);
-    for event in 1..=last {
-        let (before, here) =
-            (time_scale.position_of_event(event as f32 - 1.0), time_scale.position_of_event(event as f32));
-        assert!(here > before && here <= before + 1.0, "event {event} stands in order");
-        folded += u32::from(here < before + 0.99);
-    }
-    assert!(time_scale.end() < last as f32 && folded > 0);
-    session.handle(ViewMessage::ToggleQuiet);
-    assert_eq!(session.time_scale().end(), last as f32);
-    session.handle(ViewMessage::SetAxis(TimeAxis::Real));
-    session.handle(ViewMessage::ToggleQuiet);
-    assert!(!session.view.looks.quiet && session.feedback.notice.as_ref().is_some_and(|notice| notice.bad));
-}
 
 /// A link keeps the kind of timestamp, and each vector is the one that the index of causality says.
 #[test]

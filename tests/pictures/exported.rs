@@ -37,7 +37,7 @@ fn a_message_has_the_same_color_in_both_pictures() {
         assert!(!messages.is_empty(), "{algorithm}");
         for message in messages {
             session.handle(PlaybackMessage::Seek(message.sent));
-            let hue = Palette::of(&session.scene_input(message.sent as f32, None, 1.0)).color(&message).hue();
+            let hue = Palette::of(&session.scene_input(message.sent as f32, None, 1.0)).color(&message);
             for view in VIEWS {
                 assert!(has_hue(&picture(&session, view, (1046.0, 420.0)), hue), "{algorithm}, {view}: {}", message.id);
             }

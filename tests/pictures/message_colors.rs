@@ -2,8 +2,9 @@
 
 use orrery::paint::svg::{SvgOptions, svg};
 use orrery::scene::draw::theme::Theme;
+use orrery::scene::draw::theme::{Hue, Tone};
 use orrery::session::{PlaybackMessage, outside};
-use orrery_scene::internal::{Color, Palette};
+use orrery_scene::internal::Palette;
 
 use crate::support::sessions::open;
 
@@ -13,11 +14,8 @@ fn an_extra_color_is_drawn_in_both_pictures_once_its_message_is_sent() {
     let run = session.recording();
     let palette = Palette::of_run(run);
     let mut sent = run.sent_between(0, run.last()).filter_map(|serial| run.message(serial));
-    let (event, extra) = sent
-        .find_map(|row| match palette.color(row) {
-            Color::Extra(extra) => Some((row.sent, extra)),
-            Color::Hue(_) => None,
-        })
+    let (event, hue) = sent
+        .find_map(|row| Hue::OF_MESSAGES.contains(&palette.color(row)).then(|| (row.sent, palette.color(row))))
         .expect("Zab has many types of messages");
 
     for view in ["space-time", "arena"] {
@@ -26,7 +24,7 @@ fn an_extra_color_is_drawn_in_both_pictures_once_its_message_is_sent() {
             let list = outside::picture(&session, view, Theme::Light, (1046.0, 420.0)).unwrap();
             for theme in Theme::ALL {
                 let text = svg(&list, theme, &SvgOptions::default());
-                let value = extra.value(theme);
+                let value = theme.colour(Tone::Hue(hue));
                 assert_eq!(text.contains(&format!("stroke=\"{value}\"")), is_expected, "{view}, {step}, {theme:?}");
             }
         }

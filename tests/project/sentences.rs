@@ -89,11 +89,10 @@ fn interfere(session: &mut Session, said: &mut Said) {
     let Some(message) = flying else { return };
     session.handle(ActMessage::Action(Action::Fault(Fault::Drop { message })));
     listen(session, said);
-    let ghost = session.scene_input(session.playback.event as f32, None, 1.0).ghost.map(|ghost| ghost.events);
-    for event in ghost.iter().flat_map(|events| events.iter()) {
-        said.insert((Form::Sentences, session.sentence_of(HitTarget::Other(*event))));
-    }
     session.handle(CompareMessage::Toggle);
+    for event in session.playback.event..session.recording().len().min(session.playback.event + 24) {
+        said.insert((Form::Sentences, session.sentence_of(HitTarget::Other(event))));
+    }
     session.handle(CompareMessage::Explain);
     session.handle(PlaybackMessage::Step(3));
     listen(session, said);

@@ -2,10 +2,8 @@
 
 pub use crate::paint::pdf_pages::PdfPages;
 pub use crate::paint::variables::css_variable_colors;
-pub use crate::scene::draw::color::{Color, Extra};
 pub use crate::scene::draw::flip::upward;
 pub use crate::scene::draw::magnify::magnify;
-pub use crate::scene::drawing::style::{DrawingStyle, styled_drawing};
 pub use crate::scene::input::incident::{Failure, Incident};
 pub use crate::scene::input::palette::Palette;
 pub use crate::scene::measures::{

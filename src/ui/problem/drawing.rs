@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use orrery_scene::internal::{DrawingStyle, styled_drawing};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -16,7 +15,7 @@ use crate::scene::draw::display_list::{DisplayList, Fill, Stroke};
 use crate::scene::draw::path::{Point, pt};
 use crate::scene::draw::text::FontTable;
 use crate::scene::draw::theme::{Hue, Tone};
-use crate::scene::drawing::{DrawingLayout, DrawingOptions};
+use crate::scene::drawing::{DrawingLayout, DrawingOptions, drawing};
 use crate::session::lesson::problem::ProblemView;
 use crate::session::{Input, ProblemMessage};
 use crate::ui::browser::browser;
@@ -84,8 +83,9 @@ fn answered_drawing(
 
     // On a phone, time runs downward if the lanes or the blanks don't fit across the screen.
     let draw = |downward_step: Option<f32>, space: (f32, f32)| {
-        let style = DrawingStyle { downward_step, control_messages: control_messages.to_vec() };
-        styled_drawing(&drawn, &DrawingOptions { cuts: true, ..DrawingOptions::default() }, style, &FontTable, space)
+        let control_messages = control_messages.to_vec();
+        let options = DrawingOptions { cuts: true, downward_step, control_messages, ..DrawingOptions::default() };
+        drawing(&drawn, &options, &FontTable, space)
     };
     let is_phone = browser::matches_media(NARROW_WINDOW_QUERY);
     let across = draw(None, if is_phone { NARROW_SPACE } else { SPACE });

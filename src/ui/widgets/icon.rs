@@ -1,6 +1,5 @@
 //! The marks of the picture as small SVG elements for buttons, lists and legends.
 
-use orrery_scene::internal::{Color, Extra};
 use std::cell::RefCell;
 
 use yew::prelude::*;
@@ -50,14 +49,14 @@ fn draw(kind: GlyphKind, size: u32, class: &'static str) -> Html {
     }
 }
 
-pub fn hue_class(hue: Hue) -> &'static str {
+fn hue_class(hue: Hue) -> &'static str {
     match hue {
         Hue::Blue => "hue-blue",
         Hue::Amber => "hue-amber",
         Hue::Green => "hue-green",
         Hue::Red => "hue-red",
         Hue::Magenta => "hue-magenta",
-        Hue::Slate => "hue-slate",
+        _ => "hue-slate",
     }
 }
 
@@ -109,10 +108,6 @@ fn draw_items(rest: &mut std::slice::Iter<'_, DrawItem>) -> Html {
                 <text x={svg_number(text.at.x)} y={svg_number(text.at.y)} font-size={svg_number(text.face.size)} fill={tone_colour(text.tone)}
                     text-anchor="middle">{ text.text.clone() }</text>
             },
-            // The page's styles make slate stand for the extra color inside such a group.
-            DrawItem::Push(group) if let Some(extra) = Extra::of_group(group) => {
-                html! { <g class={classes!("recolored", "colored", Color::Extra(extra).name())}>{ draw_items(rest) }</g> }
-            }
             DrawItem::Push(ItemGroup::Opacity(opacity)) => html! { <g opacity={svg_number(*opacity)}>{ draw_items(rest) }</g> },
             DrawItem::Push(ItemGroup::Shift(offset)) => {
                 html! { <g transform={format!("translate({} {})", svg_number(offset.x), svg_number(offset.y))}>{ draw_items(rest) }</g> }

@@ -276,7 +276,7 @@ fn the_first_of_two_messages_on_one_link_is_drawn_on_top() {
         _ => None,
     });
     let accept = run.recording.message(run.recording.row(12).unwrap().first_sent).unwrap();
-    assert_eq!(top, Some(Palette::of_run(&run.recording).color(accept).tone()));
+    assert_eq!(top, Some(Tone::Hue(Palette::of_run(&run.recording).color(accept))));
 }
 
 #[test]

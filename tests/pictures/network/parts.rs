@@ -190,7 +190,7 @@ fn the_legend_reports_a_part_that_fails() {
 
 #[test]
 fn a_color_can_be_named() {
-    for hue in Hue::ALL {
+    for hue in Hue::MAIN {
         let lines = format!("show Server:\n    \"\": 7 as cells(color=\"{}\" if jobs else 0)", hue.name());
         let picture = at_end(&recorded(&lines, "1 ms call at Client 1"));
         let is_colored = |item: &DrawItem| matches!(item, DrawItem::Text(text) if text.text == "7" && text.tone == Tone::TextHue(hue));

@@ -1,8 +1,6 @@
 //! The diagrams of an exam. On paper, a student can't step through a crowded one, so it gets more room, and each of its
 //! labels moves along its arrow to a place where no other line touches it.
 
-use orrery_scene::internal::{DrawingStyle, styled_drawing};
-
 use super::pages::PAGE_WIDTH;
 use crate::lesson::practice::Figure;
 use crate::model::ProcessId;
@@ -11,7 +9,7 @@ use crate::scene::draw::display_list::{Anchor, DisplayList, DrawItem, Text};
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontTable, TextMeasure};
 use crate::scene::draw::theme::{Hue, Tone};
-use crate::scene::drawing::DrawingOptions;
+use crate::scene::drawing::{DrawingOptions, drawing};
 
 /// A drawing is crowded if this many of its messages have labels.
 const CROWDED_LABELS: usize = 6;
@@ -41,9 +39,9 @@ fn spacious_drawing(run: &RecordedRun, markers: &[u32]) -> DisplayList {
             arrows.push((markers.contains(&number), std::mem::take(&mut message.text), sent, received));
         }
     }
-    let style = DrawingStyle { downward_step: None, control_messages: markers.to_vec() };
+    let options = DrawingOptions { control_messages: markers.to_vec(), ..DrawingOptions::default() };
     let space = (PAGE_WIDTH, LANE_HEIGHT * run.processes.len() as f32);
-    let (mut picture, layout) = styled_drawing(&unlabeled, &DrawingOptions::default(), style, &FontTable, space);
+    let (mut picture, layout) = drawing(&unlabeled, &options, &FontTable, space);
 
     // The markers all have the same label, so the other messages choose their places first.
     arrows.sort_by_key(|(is_marker, ..)| *is_marker);
@@ -127,7 +125,7 @@ mod tests {
 
             let Figure::Drawing(run, _) = &problem.figures[0] else { panic!("{name} has no drawing") };
             let space = (PAGE_WIDTH, 3.0 * LANE_HEIGHT);
-            let layout = styled_drawing(run, &DrawingOptions::default(), DrawingStyle::default(), &FontTable, space).1;
+            let layout = drawing(run, &DrawingOptions::default(), &FontTable, space).1;
             let ends = run.messages.iter().map(|message| (message.sent.unwrap(), message.received[0]));
             let mut lines: Vec<Line> =
                 ends.map(|(from, to)| (layout.event(run, from), layout.event(run, to))).collect();

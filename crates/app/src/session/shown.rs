@@ -143,7 +143,7 @@ pub(super) struct Caches {
     pub warnings: Cache<String, Vec<orrery_core::internal::ProgramWarning>>,
     /// What a failed run of a program didn't send, keyed by branch, its length, and step.
     pub unsent: Cache<(usize, u32, u32), Option<String>>,
-    /// Clock stamps and folded stretches of the pictures.
+    /// Clock stamps of the pictures.
     pub diagram: DiagramCache,
     /// Lattice of global states, keyed by playhead, branch and length of the recording.
     pub global_states: StatesCache,

@@ -1,8 +1,9 @@
 //! The names of messages that the text writes in the colors of its figures.
 
 use orrery_gather::guide::parse::{Located, text_of};
-use orrery_scene::internal::{Color, colored_words};
+use orrery_scene::internal::colored_words;
 use orrery_scene::scene::draw::text::FontTable;
+use orrery_scene::scene::draw::theme::Hue;
 use orrery_scene::scene::input::scene_input::SceneInput;
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
 
@@ -12,7 +13,7 @@ use crate::mistake::Mistakes;
 pub struct FigureWords {
     /// The line on which the figure's block ends.
     pub last_line: usize,
-    pub colors: Vec<(String, Color)>,
+    pub colors: Vec<(String, Hue)>,
 }
 
 /// The words of each figure in a section, in order.

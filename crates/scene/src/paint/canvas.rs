@@ -8,7 +8,6 @@ use super::colours::Colours;
 use super::pen::Pen;
 use super::{HALO_WIDTH, path_data};
 use crate::model::Map;
-use crate::scene::draw::color::Extra;
 use crate::scene::draw::display_list::{
     Anchor, Dash, DisplayList, DrawItem, Fill, Glyph, Hatch, ItemGroup, Stroke, Text,
 };
@@ -65,13 +64,11 @@ pub struct CanvasPainter {
 struct OpenGroup {
     origin: Point,
     alpha: f64,
-    extra: Option<Extra>,
     /// Only a clip needs the context to be saved and restored, which loses the styles that were set in between.
     is_clip: bool,
 }
 
-const WHOLE_PICTURE: OpenGroup =
-    OpenGroup { origin: Point { x: 0.0, y: 0.0 }, alpha: 1.0, extra: None, is_clip: false };
+const WHOLE_PICTURE: OpenGroup = OpenGroup { origin: Point { x: 0.0, y: 0.0 }, alpha: 1.0, is_clip: false };
 
 impl CanvasPainter {
     /// `opaque` for the lower canvas: the browser then need not blend it with the page.
@@ -261,10 +258,6 @@ impl CanvasPainter {
                 self.trace_rect(area);
                 self.context.clip();
             }
-            _ if let Some(extra) = Extra::of_group(group) => {
-                opened.extra = Some(extra);
-                self.pen.set_extra(opened.extra);
-            }
             // Opacity is applied to each item separately, so overlapping items are a little darker than in SVG.
             ItemGroup::Opacity(opacity) => {
                 opened.alpha *= f64::from(*opacity);
@@ -282,7 +275,6 @@ impl CanvasPainter {
     fn pop_group(&mut self) {
         let Some(closed) = self.groups.pop() else { return };
         let outer = self.group();
-        self.pen.set_extra(outer.extra);
         if closed.is_clip {
             self.context.restore();
             self.pen.forget_styles();

@@ -1,10 +1,6 @@
 //! The colours with which a picture is painted: those of a theme, stronger ones, greys, or those of the system.
 
-use crate::scene::draw::color::Extra;
-use crate::scene::draw::theme::{Hue, Theme, Tone};
-
-/// The share of a color in its tint. The rest is the canvas.
-pub(super) const TINT_PERCENT: u32 = 16;
+use crate::scene::draw::theme::{Theme, Tone};
 
 /// A colour for every tone, and how heavy lines are.
 #[derive(Clone, Debug, PartialEq)]
@@ -13,29 +9,26 @@ pub struct Colours {
     pub stroke: f32,
     /// CSS colours, by [`Tone::index`].
     by_tone: Vec<String>,
-    /// Each extra color with its tint, by [`Extra::index`].
-    extras: Vec<[String; 2]>,
 }
 
 impl Colours {
-    pub(crate) fn new(stroke: f32, colour: &dyn Fn(Tone) -> String, extra: &dyn Fn(Extra) -> [String; 2]) -> Colours {
-        Colours { stroke, by_tone: Tone::all().map(colour).collect(), extras: Extra::all().map(extra).collect() }
+    pub(crate) fn new(stroke: f32, colour: &dyn Fn(Tone) -> String) -> Colours {
+        Colours { stroke, by_tone: Tone::all().map(colour).collect() }
     }
 
     pub fn of(theme: Theme) -> Colours {
-        Colours::new(theme.stroke(), &|tone| theme.colour(tone).to_owned(), &|extra| with_tint(extra, theme))
+        Colours::new(theme.stroke(), &|tone| theme.colour(tone).to_owned())
     }
 
     /// High-contrast colours: no pale lines, no secondary text colour, hues as dark as text.
     pub fn stronger(theme: Theme) -> Colours {
         let colour = |tone: Tone| theme.colour(tone.high_contrast()).to_owned();
-        Colours::new(theme.stroke(), &colour, &|extra| with_tint(extra, theme))
+        Colours::new(theme.stroke(), &colour)
     }
 
     /// For a printer without colours.
     pub fn greys() -> Colours {
-        let extra = |extra: Extra| with_tint(extra, Theme::Projector).map(|colour| grey(&colour));
-        Colours::new(1.0, &|tone| grey(Theme::Projector.colour(tone)), &extra)
+        Colours::new(1.0, &|tone| grey(Theme::Projector.colour(tone)))
     }
 
     /// Foreground, background and accent of the person's system. Shapes carry the meaning that hue has elsewhere.
@@ -49,29 +42,12 @@ impl Colours {
             };
             colour.to_owned()
         };
-        Colours::new(1.25, &colour, &|_| [ink.to_owned(), background.to_owned()])
+        Colours::new(1.25, &colour)
     }
 
     pub fn get(&self, tone: Tone) -> &str {
         self.by_tone.get(tone.index()).map_or("#000000", String::as_str)
     }
-
-    /// The same inside a group that may name an extra color.
-    pub(super) fn within(&self, extra: Option<Extra>, tone: Tone) -> &str {
-        match (extra, tone) {
-            (Some(extra), Tone::Hue(Hue::Slate) | Tone::TextHue(Hue::Slate)) => &self.extras[extra.index()][0],
-            (Some(extra), Tone::Tint(Hue::Slate)) => &self.extras[extra.index()][1],
-            _ => self.get(tone),
-        }
-    }
-}
-
-fn with_tint(extra: Extra, theme: Theme) -> [String; 2] {
-    let own = parse_rgb(extra.value(theme));
-    let canvas = parse_rgb(theme.colour(Tone::Canvas));
-    let mixed =
-        |part: usize| (u32::from(own[part]) * TINT_PERCENT + u32::from(canvas[part]) * (100 - TINT_PERCENT)) / 100;
-    [extra.value(theme).to_owned(), format!("#{:06X}", mixed(0) << 16 | mixed(1) << 8 | mixed(2))]
 }
 
 /// Red, green and blue of a colour written as `#1A2B3C`.
@@ -91,6 +67,7 @@ fn grey(colour: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::scene::draw::theme::Hue;
 
     #[test]
     fn greys_are_grey_and_order_is_kept() {

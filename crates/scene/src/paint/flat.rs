@@ -6,7 +6,6 @@ use super::HALO_WIDTH;
 use super::colours::Colours;
 use super::colours::parse_rgb;
 use super::letters::{text_outline, text_width};
-use crate::scene::draw::color::Extra;
 use crate::scene::draw::display_list::{Anchor, DisplayList, DrawItem, Fill, Glyph, Hatch, ItemGroup, Stroke, Text};
 use crate::scene::draw::glyph::{EDGE_DASH, GLYPH_SIZE};
 use crate::scene::draw::path::{Path, PathSegment, Point, Rect, pt};
@@ -46,7 +45,7 @@ pub trait Surface {
 
 /// Paints a picture, on its background if it has one.
 pub fn paint(list: &DisplayList, colours: &Colours, background: Option<Tone>, surface: &mut impl Surface) {
-    let whole = GroupState { origin: pt(0.0, 0.0), opacity: 1.0, extra: None, has_clip: false };
+    let whole = GroupState { origin: pt(0.0, 0.0), opacity: 1.0, has_clip: false };
     let mut painter = Painter { colours, surface, groups: vec![whole] };
     if let Some(tone) = background {
         painter.fill(&Path::boxes(&[Rect::new(0.0, 0.0, list.width, list.height)]), Fill::Solid(tone));
@@ -63,7 +62,6 @@ struct GroupState {
     origin: Point,
     /// Applied to each item separately, as on the canvas.
     opacity: f32,
-    extra: Option<Extra>,
     has_clip: bool,
 }
 
@@ -80,7 +78,7 @@ impl<S: Surface> Painter<'_, S> {
 
     fn ink(&self, tone: Tone) -> Ink {
         let group = self.current_group();
-        Ink { colour: parse_rgb(self.colours.within(group.extra, tone)), opacity: group.opacity }
+        Ink { colour: parse_rgb(self.colours.get(tone)), opacity: group.opacity }
     }
 
     fn to_absolute(&self, path: &Path) -> Path {
@@ -115,7 +113,6 @@ impl<S: Surface> Painter<'_, S> {
 
     fn push_group(&mut self, group: &ItemGroup) {
         let mut inner = GroupState { has_clip: false, ..self.current_group() };
-        inner.extra = Extra::of_group(group).or(inner.extra);
         match group {
             ItemGroup::Clip(rect) => {
                 let path = self.to_absolute(&Path::boxes(&[*rect]));

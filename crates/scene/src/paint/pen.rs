@@ -5,7 +5,6 @@
 use super::colours::Colours;
 use super::font_family;
 use crate::model::Map;
-use crate::scene::draw::color::Extra;
 use crate::scene::draw::display_list::{Anchor, Dash, Fill};
 use crate::scene::draw::text::Font;
 use crate::scene::draw::theme::{Theme, Tone};
@@ -39,8 +38,7 @@ extern "C" {
 pub(super) struct Pen {
     context: CanvasRenderingContext2d,
     colours: Rc<Colours>,
-    extra: Option<Extra>,
-    colour_names: Map<(Option<Extra>, Tone), JsValue>,
+    colour_names: Map<Tone, JsValue>,
     font_names: Vec<(Font, JsValue)>,
     texts: Map<String, JsValue>,
     /// The line cap and the line join, first for sharp lines and then for round ones.
@@ -70,7 +68,6 @@ impl Pen {
         Pen {
             context,
             colours: Rc::new(Colours::of(Theme::Light)),
-            extra: None,
             colour_names: Map::new(),
             font_names: Vec::new(),
             texts: Map::new(),
@@ -88,22 +85,14 @@ impl Pen {
         self.colour_names.clear();
     }
 
-    /// Call this on entering or leaving a group, with the extra color that applies from then on.
-    pub fn set_extra(&mut self, extra: Option<Extra>) {
-        if std::mem::replace(&mut self.extra, extra) != extra {
-            self.current.fill = None;
-            self.current.stroke = None;
-        }
-    }
-
     /// Call this when something else may have changed the context's styles.
     pub fn forget_styles(&mut self) {
         self.current = Style::default();
     }
 
     fn colour_name(&mut self, tone: Tone) -> (&Context, &JsValue) {
-        let convert = || self.colours.within(self.extra, tone).into();
-        let name = self.colour_names.get_or_insert_with((self.extra, tone), convert);
+        let convert = || self.colours.get(tone).into();
+        let name = self.colour_names.get_or_insert_with(tone, convert);
         (self.context.unchecked_ref(), name)
     }
 

@@ -146,23 +146,10 @@ fn encode_png(pixels: &Pixmap, has_alpha: bool, pixel_ratio: u32) -> Vec<u8> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scene::draw::color::{Color, Extra, colored};
     use crate::scene::draw::display_list::{Fill, ItemGroup};
     use crate::scene::draw::path::Rect;
     use crate::scene::draw::theme::Theme;
     use miniz_oxide::inflate::decompress_to_vec_zlib;
-
-    #[test]
-    fn an_extra_color_replaces_slate_only_inside_its_group() {
-        let violet = Color::Extra(Extra::all().next().expect("a color"));
-        let mut list = DisplayList::new(2.0, 1.0);
-        colored(&mut list, violet, |list| list.fill_rect(Rect::new(0.0, 0.0, 1.0, 1.0), Fill::Solid(violet.tone())));
-        list.fill_rect(Rect::new(1.0, 0.0, 1.0, 1.0), Fill::Solid(violet.tone()));
-        let file = png(&list, &Colours::of(Theme::Light), Some(Tone::Canvas), 1).expect("a picture");
-        let data = file.windows(4).position(|name| name == b"IDAT").expect("pixels") + 4;
-        let rows = decompress_to_vec_zlib(&file[data..file.len() - 16]).expect("packed");
-        assert_eq!(rows[1..], [0x7E, 0x30, 0xE1, 0x32, 0x3C, 0x48]);
-    }
 
     #[test]
     fn a_file_has_the_pixels_of_the_picture() {

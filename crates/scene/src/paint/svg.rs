@@ -5,7 +5,6 @@
 use super::colours::Colours;
 use super::{HALO_WIDTH, font_family, path_data, svg_number};
 use crate::model::{Map, Set, digest_of};
-use crate::scene::draw::color::Extra;
 use crate::scene::draw::display_list::{
     Anchor, DisplayList, DrawItem, Fill, Glyph, Hatch, HitShape, ItemGroup, Stroke, Text,
 };
@@ -47,14 +46,8 @@ const ID_SUFFIX: char = '\u{1}';
 
 /// SVG document of a picture in the given colours.
 pub fn svg_in(list: &DisplayList, colours: &Colours, options: &SvgOptions) -> String {
-    let mut painter = Painter {
-        colours,
-        extra: None,
-        body: String::new(),
-        glyphs: Set::new(),
-        hatches: Set::new(),
-        clip_ids: Map::new(),
-    };
+    let mut painter =
+        Painter { colours, body: String::new(), glyphs: Set::new(), hatches: Set::new(), clip_ids: Map::new() };
     painter.write_items(&list.items);
     if options.tooltips {
         painter.write_tooltips(list);
@@ -103,8 +96,6 @@ pub fn escape(text: &str) -> String {
 
 struct Painter<'a> {
     colours: &'a Colours,
-    /// The extra color that the open groups name.
-    extra: Option<Extra>,
     body: String,
     /// Glyphs in use: each is defined once, by kind, background and hollowness.
     glyphs: Set<(GlyphKind, Tone, bool)>,
@@ -115,8 +106,7 @@ struct Painter<'a> {
 
 impl Painter<'_> {
     fn write_items(&mut self, items: &[DrawItem]) {
-        // For each open group, the extra color around it.
-        let mut open_groups: Vec<Option<Extra>> = Vec::new();
+        let mut open_groups = 0;
         for item in items {
             match item {
                 DrawItem::Line { from, to, stroke } => {
@@ -151,22 +141,21 @@ impl Painter<'_> {
                 DrawItem::Glyph(glyph) => self.write_glyph(glyph),
                 DrawItem::Text(text) => self.write_text(text),
                 DrawItem::Push(group) => {
-                    open_groups.push(self.extra);
-                    self.extra = Extra::of_group(group).or(self.extra);
+                    open_groups += 1;
                     self.open_group(group);
                 }
                 DrawItem::Pop => {
                     // A pop too many is the layout's bug; it must not make the document unreadable.
-                    debug_assert!(!open_groups.is_empty(), "a pop without a push");
-                    if let Some(outer) = open_groups.pop() {
-                        self.extra = outer;
+                    debug_assert!(open_groups > 0, "a pop without a push");
+                    if open_groups > 0 {
+                        open_groups -= 1;
                         self.body.push_str("</g>\n");
                     }
                 }
             }
         }
-        debug_assert!(open_groups.is_empty(), "a push without a pop");
-        self.body.push_str(&"</g>\n".repeat(open_groups.len()));
+        debug_assert!(open_groups == 0, "a push without a pop");
+        self.body.push_str(&"</g>\n".repeat(open_groups));
     }
 
     fn open_group(&mut self, group: &ItemGroup) {
@@ -186,7 +175,7 @@ impl Painter<'_> {
     fn write_shape(&mut self, tag_start: &str, fill: Option<Fill>, stroke: Option<&Stroke>) {
         let fill = match fill {
             None => "none".into(),
-            Some(Fill::Solid(tone)) => self.colours.within(self.extra, tone).to_owned(),
+            Some(Fill::Solid(tone)) => self.colours.get(tone).to_owned(),
             Some(Fill::Hatch(hatch, tone)) => {
                 self.hatches.insert((hatch, tone));
                 format!("url(#{})", hatch_id(hatch, tone))
@@ -195,7 +184,7 @@ impl Painter<'_> {
         let _ = write!(self.body, "<{tag_start} fill=\"{fill}\"");
         if let Some(stroke) = stroke {
             let stroke_scale = self.colours.stroke;
-            let colour = self.colours.within(self.extra, stroke.tone);
+            let colour = self.colours.get(stroke.tone);
             let width = svg_number(stroke.width * stroke_scale);
             let _ = write!(self.body, " stroke=\"{colour}\" stroke-width=\"{width}\"");
             if let Some([on, off]) = stroke.dash.pattern() {
@@ -228,7 +217,7 @@ impl Painter<'_> {
             let _ = write!(transform, " scale({scale})");
         }
         let id = glyph_id(kind, background, hollow);
-        let colour = self.colours.within(self.extra, tone);
+        let colour = self.colours.get(tone);
         // `xlink:href`, because Inkscape before 1.3 does not follow a plain `href`.
         let _ = writeln!(self.body, "<use xlink:href=\"#{id}\" transform=\"{transform}\" color=\"{colour}\"/>");
     }
@@ -250,7 +239,7 @@ impl Painter<'_> {
         });
         let strike = if *strike { " text-decoration=\"line-through\"" } else { "" };
         let tag_start = format!("<text x=\"{}\" y=\"{}\"{strike}", svg_number(at.x), svg_number(at.y));
-        let fill = self.colours.within(self.extra, *tone);
+        let fill = self.colours.get(*tone);
         let escaped = escape(text);
         let _ = match halo {
             None => writeln!(self.body, "{tag_start}{face} fill=\"{fill}\">{escaped}</text>"),

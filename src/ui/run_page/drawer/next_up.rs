@@ -1,10 +1,11 @@
 //! The list of the steps that can happen next, and of those that are blocked.
 
-use orrery_scene::internal::{Color, Palette};
+use orrery_scene::internal::Palette;
 use yew::prelude::*;
 use yew::virtual_dom::Key;
 
 use crate::scene::draw::glyph::GlyphKind;
+use crate::scene::draw::theme::Hue;
 use crate::scene::input::scene_input::Selection;
 use crate::session::{ActMessage, Input, NextUpRow, SelectionMessage, Shown};
 use crate::sim::Action;
@@ -29,7 +30,7 @@ pub fn next_up(shown: &Shown, dispatch: &Callback<Input>) -> Html {
             choice.note = format!("says “{verdict}” · {}", choice.note);
         }
         let is_selected = choice.message.is_some_and(|serial| shown.selection.selection == Selection::Message(serial));
-        Row { color: message.map_or(Color::SLATE, |message| palette.color(message)), is_selected, choice }
+        Row { color: message.map_or(Hue::Slate, |message| palette.color(message)), is_selected, choice }
     });
     let (mut rows, blocked): (Vec<Row>, Vec<Row>) = rows.partition(|row| row.choice.possible);
     let later = rows.split_off(rows.len().min(OPEN_ROWS));
@@ -71,7 +72,7 @@ pub fn next_up(shown: &Shown, dispatch: &Callback<Input>) -> Html {
 struct Row {
     choice: NextUpRow,
     /// The color of the message, if the row is about one.
-    color: Color,
+    color: Hue,
     is_selected: bool,
 }
 

@@ -7,11 +7,12 @@ pub mod terms;
 use std::ops::{Range, RangeInclusive};
 use std::rc::Rc;
 
-use orrery_scene::internal::{Color, split_names};
+use orrery_scene::internal::split_names;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::model::ProcessId;
+use crate::scene::draw::theme::Hue;
 use crate::session::combined::heading::Heading;
 use crate::session::{Input, Panel, PanelMessage, Shown};
 use crate::ui::tools;
@@ -74,7 +75,7 @@ pub fn heading_under(title: Html, shown: &Shown, heading: &Heading, dispatch: &C
 }
 
 /// A text in which these words have their colors. `write` turns each piece into HTML.
-fn colored(colors: &[(String, Color)], text: &str, write: &dyn Fn(&str) -> Html) -> Html {
+fn colored(colors: &[(String, Hue)], text: &str, write: &dyn Fn(&str) -> Html) -> Html {
     let words: Vec<String> = colors.iter().map(|(word, _)| word.clone()).collect();
     let piece = |(piece, is_word): (&str, bool)| match colors.iter().find(|(word, _)| is_word && word == piece) {
         Some((_, color)) => html! { <span class={classes!("colored", color.name())}>{ write(piece) }</span> },

@@ -1,6 +1,6 @@
 //! The full legend of the run page, of which the strip under the diagram shows only a part.
 
-use orrery_scene::internal::{Color, Screen, Symbol};
+use orrery_scene::internal::{Screen, Symbol};
 use yew::prelude::*;
 
 use crate::scene::draw::display_list::{Dash, Stroke};
@@ -24,7 +24,7 @@ fn glyph(kind: GlyphKind, tone: Tone) -> Symbol {
 
 fn messages() -> Vec<Entry> {
     vec![
-        (Symbol::Messages(Color::Hue(Hue::Blue), Vec::new()), "Color", "A request and its reply have the same color."),
+        (Symbol::Messages(Hue::Blue, Vec::new()), "Color", "A request and its reply have the same color."),
         (Symbol::Reply, "Hollow arrowhead", "The message is a reply."),
         (Symbol::Rejection, "Minus sign", "The reply is a rejection."),
         (Symbol::InFlight, "Dotted arrow", "The message is still in flight."),
@@ -84,13 +84,8 @@ fn faults() -> Vec<Entry> {
 }
 
 fn network() -> Vec<Entry> {
-    let capsule = |is_dot| Symbol::Capsule {
-        color: Color::Hue(Hue::Blue),
-        shape: 0,
-        is_dot,
-        is_hollow: false,
-        name: String::new(),
-    };
+    let capsule =
+        |is_dot| Symbol::Capsule { color: Hue::Blue, shape: 0, is_dot, is_hollow: false, name: String::new() };
     vec![
         (
             capsule(false),
@@ -100,7 +95,7 @@ fn network() -> Vec<Entry> {
         ),
         (capsule(true), "Small dot", "Heartbeats and some other messages are drawn as dots to save space."),
         (
-            Symbol::Timer(Color::Hue(Hue::Blue), String::new()),
+            Symbol::Timer(Hue::Blue, String::new()),
             "Arc around a process",
             "The arc shrinks as the process's timer runs out.",
         ),

@@ -2,14 +2,12 @@
 
 use std::rc::Rc;
 
-use orrery_scene::internal::{DrawingStyle, styled_drawing};
-
 use super::list;
 use crate::model::ProcessId;
 use crate::recorded::RecordedRun;
 use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::text::FontTable;
-use crate::scene::drawing::DrawingOptions;
+use crate::scene::drawing::{DrawingOptions, drawing};
 
 /// The height that a drawing gets for each process, in pixels.
 const LANE_HEIGHT: f32 = 96.0;
@@ -39,12 +37,9 @@ impl Figure {
     pub fn picture(&self, width: f32) -> Option<DisplayList> {
         match self {
             Figure::Drawing(run, control_messages) => {
-                let style = DrawingStyle { downward_step: None, control_messages: control_messages.clone() };
-                let options = DrawingOptions { cuts: true, ..DrawingOptions::default() };
-                Some(
-                    styled_drawing(run, &options, style, &FontTable, (width, LANE_HEIGHT * run.processes.len() as f32))
-                        .0,
-                )
+                let control_messages = control_messages.clone();
+                let options = DrawingOptions { cuts: true, control_messages, ..DrawingOptions::default() };
+                Some(drawing(run, &options, &FontTable, (width, LANE_HEIGHT * run.processes.len() as f32)).0)
             }
             Figure::Picture(pictures, _) => Some(pictures[0].clone()),
             Figure::Table(_) | Figure::Logs(_) => None,

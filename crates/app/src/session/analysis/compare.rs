@@ -1,4 +1,4 @@
-//! Comparison of two forks, and the future that a fork has abandoned: what differs, since when, why, and which process
+//! Comparison of two forks: what differs, since when, why, and which process
 //! could tell.
 
 use crate::model::ProcessId;
@@ -161,18 +161,14 @@ fn knowledge_view(shown: &Shown, process: ProcessId, comparison: &RunComparison,
 }
 
 pub(in crate::session) fn update_comparison(stage: &mut Stage<'_>, message: CompareMessage) {
-    // The page shows a replaced future by overlaying its fork.
-    let message = match (message, stage.drawer, stage.comparison.compare) {
-        (CompareMessage::Ghost, Some(_), Some(ComparisonSetup { overlaid: true, .. })) => CompareMessage::Toggle,
-        (CompareMessage::Ghost, Some(_), _) => CompareMessage::Overlay,
-        _ => message,
-    };
     match (message, &mut stage.comparison.compare) {
-        (CompareMessage::Toggle, Some(_)) => stage.comparison.compare = None,
+        (CompareMessage::Toggle, Some(_)) | (CompareMessage::Ghost, Some(ComparisonSetup { overlaid: true, .. })) => {
+            stage.comparison.compare = None
+        }
         (CompareMessage::Toggle, None) => {
             let parent = stage.run.branches.get(stage.run.branch).parent.map(|(parent, _)| parent);
             let newest = (0..stage.run.branches.list().len()).rev().find(|other| *other != stage.run.branch);
-            match stage.comparison.abandoned_branch().or(parent).or(newest).filter(|other| *other != stage.run.branch) {
+            match stage.comparison.abandoned.or(parent).or(newest).filter(|other| *other != stage.run.branch) {
                 Some(other) => begin_comparison(stage, other),
                 None => stage.refuse(
                     "There's only one run so far. Make a change to create a fork, and then compare the two.".to_owned(),
@@ -188,20 +184,13 @@ pub(in crate::session) fn update_comparison(stage: &mut Stage<'_>, message: Comp
                 begin_comparison(stage, other);
             }
         }
-        (CompareMessage::Overlay, None) => {
+        (CompareMessage::Overlay | CompareMessage::Ghost, None) => {
             update_comparison(stage, CompareMessage::Toggle);
             if let Some(compare) = &mut stage.comparison.compare {
                 compare.overlaid = true;
             }
         }
-        (CompareMessage::Overlay, Some(compare)) => compare.overlaid = !compare.overlaid,
-        (CompareMessage::Ghost, _) => toggle_abandoned_future(stage),
-        (CompareMessage::Other(event), None) => {
-            if let Some(abandoned) = stage.comparison.abandoned_branch() {
-                stage.switch_branch(abandoned);
-                stage.seek(event);
-            }
-        }
+        (CompareMessage::Overlay | CompareMessage::Ghost, Some(compare)) => compare.overlaid = !compare.overlaid,
         (_, None) => stage.refuse("You aren't comparing any forks.".to_owned()),
         (CompareMessage::Align(align), Some(compare)) => {
             compare.align = align;
@@ -249,15 +238,5 @@ fn begin_comparison(stage: &mut Stage<'_>, other: usize) {
     let base = stage.comparison_with(other).comparison.base;
     if stage.playback.event <= base {
         stage.seek(base + 1);
-    }
-}
-
-fn toggle_abandoned_future(stage: &mut Stage<'_>) {
-    if stage.comparison.abandoned_branch_mut().take().is_some() {
-        return;
-    }
-    *stage.comparison.abandoned_branch_mut() = stage.parent_or_newest_child();
-    if stage.comparison.abandoned_branch().is_none() {
-        stage.refuse("There's no earlier version of this run to show because you haven't changed anything.".to_owned());
     }
 }

@@ -29,10 +29,7 @@ fn nothing_can_be_compared_before_there_is_a_fork() {
     send(&mut session, CompareMessage::With(7));
     assert!(session.comparison.compare.is_none());
     send(&mut session, CompareMessage::Ghost);
-    assert!(
-        session.comparison.abandoned_branch().is_none()
-            && session.feedback.notice.as_ref().is_some_and(|notice| notice.bad)
-    );
+    assert!(session.comparison.compare.is_none() && session.feedback.notice.as_ref().is_some_and(|notice| notice.bad));
     for message in [CompareMessage::Swap, CompareMessage::Explain, CompareMessage::Other(3)] {
         send(&mut session, message);
     }
@@ -40,26 +37,17 @@ fn nothing_can_be_compared_before_there_is_a_fork() {
 }
 
 #[test]
-fn the_abandoned_future_shows_only_lost_events_and_leads_to_its_branch() {
+fn the_run_before_the_last_change_is_overlaid_with_only_the_events_that_were_lost() {
     let mut session = forked_by_crash(20, 3);
-    let abandoned = session.abandoned_future().expect("an act leaves a ghost");
-    assert_eq!((abandoned.base, abandoned.name), (20, "main"));
-    assert!(!abandoned.events.is_empty() && abandoned.events.iter().all(|event| *event > 20));
-    let abandoned_events = abandoned.events.to_vec();
-    assert!(
-        session
-            .sentence_of(HitTarget::Other(abandoned_events[0]))
-            .starts_with(&format!("Step {} of the replaced run “main”. ", abandoned_events[0]))
-    );
-    send(&mut session, CompareMessage::Other(abandoned_events[0]));
-    assert_eq!(
-        (session.run.branch, session.playback.event, session.comparison.abandoned_branch()),
-        (0, abandoned_events[0], Some(1))
-    );
     send(&mut session, CompareMessage::Ghost);
-    assert!(session.abandoned_future().is_none());
+    assert_eq!(session.comparison.compare.map(|compare| (compare.other, compare.overlaid)), Some((0, true)));
+
+    let lost = session.comparison_with(0).unmatched_events.clone();
+    assert!(!lost.is_empty() && lost.iter().all(|event| *event > 20));
+    assert!(session.sentence_of(HitTarget::Other(lost[0])).starts_with(&format!("Step {} of run 2. ", lost[0])));
+
     send(&mut session, CompareMessage::Ghost);
-    assert!(session.abandoned_future().is_some());
+    assert!(session.comparison.compare.is_none());
 }
 
 #[test]

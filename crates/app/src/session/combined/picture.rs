@@ -2,14 +2,15 @@
 
 use orrery_core::internal::Beside;
 use orrery_scene::internal::{
-    Color, Cut, CutKind, Landmarks, MAX_CAPTIONED, Outline, QuestionMarks, RunOptions, RunPicture, Screen,
-    colored_words, network_view, run_view, state_view,
+    Cut, CutKind, Landmarks, MAX_CAPTIONED, Outline, QuestionMarks, RunOptions, RunPicture, Screen, colored_words,
+    network_view, run_view, state_view,
 };
 
 use crate::faults::Fault;
 use crate::model::interned;
 use crate::question::AnswerTarget;
 use crate::scene::draw::display_list::HitTarget;
+use crate::scene::draw::theme::Hue;
 use crate::scene::input::scene_input::{SceneInput, Selection};
 use crate::session::lookup::{alarm_steps, lab_run};
 use crate::session::questions::exercise;
@@ -113,7 +114,7 @@ impl Shown {
     }
 
     /// The words that the headline colors as the picture does. Only Network has fills, and a question has no colors.
-    pub fn colored_words(&self) -> Vec<(String, Color)> {
+    pub fn colored_words(&self) -> Vec<(String, Hue)> {
         if self.reveal_limit().is_some() {
             return Vec::new();
         }

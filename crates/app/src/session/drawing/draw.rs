@@ -137,6 +137,7 @@ impl DrawingPanel {
             next,
             title: String::new(),
             rule: self.sheet(false).instructions(),
+            ..DrawingOptions::default()
         }
     }
 

@@ -23,9 +23,7 @@ impl Shown {
         };
         let shift =
             self.causality.slide.map(|(shift, _)| shift).filter(|shift| axis == TimeAxis::Step && is_valid(shift));
-        let mut time_scale = TimeScale::new(self.recording(), axis).shifted(shift);
-        time_scale.folds = self.folds(axis);
-        time_scale
+        TimeScale::new(self.recording(), axis).shifted(shift)
     }
 
     /// Moved event, as the diagram shows it.

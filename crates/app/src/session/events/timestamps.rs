@@ -1,26 +1,22 @@
-//! Timestamps at the events and folded quiet stretches, and their caches between frames.
+//! Timestamps at the events, and their caches between frames.
 
 use std::cell::{Ref, RefCell};
 use std::rc::Rc;
 
 use orrery_scene::internal::{ColumnChoice, Outline};
 
-use crate::model::Set;
 use crate::recorded::{ClockRule, LogicalClock};
-use crate::scene::input::folded_stretches::FoldedStretches;
-use crate::scene::input::time_scale::TimeAxis;
 use crate::scene::input::timestamps::{TimestampCache, TimestampKind};
 use crate::session::events::event_filter::FoundEventsCache;
 use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
 use crate::sim::Plan;
 
-/// Cached timestamps, folds and found events of one branch, keyed by its index, its number of decisions and its plan.
+/// Cached timestamps and found events of one branch, keyed by its index, its number of decisions and its plan.
 #[derive(Default)]
 pub struct DiagramCache {
     key: RefCell<Option<(usize, usize, Rc<Plan>)>>,
     timestamps: RefCell<TimestampCache>,
-    folds: RefCell<Rc<FoldedStretches>>,
     /// The outline of the fork that is compared with this one, keyed by its index and its number of decisions.
     other_outline: RefCell<(Option<(usize, usize)>, Outline)>,
     /// Events that match the filter of the event list.
@@ -40,7 +36,6 @@ impl Shown {
             cache.timestamps.take();
             cache.other_outline.take();
             cache.found_events.take();
-            cache.folds.replace(Rc::new(FoldedStretches::new(self.view.looks.unfolded.clone())));
         }
         cache
     }
@@ -63,16 +58,6 @@ impl Shown {
         Ref::map(cache.borrow(), |(_, outline)| outline)
     }
 
-    /// The folded stretches of the step axis, if folding is on.
-    pub(in crate::session) fn folds(&self, axis: TimeAxis) -> Option<Rc<FoldedStretches>> {
-        if !self.view.looks.quiet || axis != TimeAxis::Step || self.causality.slide.is_some() {
-            return None;
-        }
-        let mut folds = self.diagram_cache().folds.borrow_mut();
-        Rc::make_mut(&mut folds).extend(self.recording());
-        Some(folds.clone())
-    }
-
     /// The timestamp of an event in words, if the run is a drawing with a counting rule of its own.
     pub fn drawn_stamp(&self, event: u32, clock: LogicalClock) -> Option<String> {
         let rule = ClockRule { clock, counting: self.view.looks.counting };
@@ -91,29 +76,4 @@ impl Shown {
 pub(in crate::session) fn set_stamp_kind(stage: &mut Stage<'_>, stamp: TimestampKind) {
     stage.view.looks.stamp = stamp;
     stage.notify(stamp.sentence().to_owned());
-}
-
-/// Folds all quiet stretches, or none.
-pub(in crate::session) fn toggle_quiet_folding(stage: &mut Stage<'_>) {
-    if stage.view.looks.axis != TimeAxis::Step {
-        return stage.refuse(
-            "You can only collapse events when the time axis shows steps, because the other axes are drawn to \
-             scale."
-                .to_owned(),
-        );
-    }
-    (stage.view.looks.quiet, stage.view.looks.unfolded, stage.diagram.scroll) =
-        (!stage.view.looks.quiet, Set::new(), None);
-    stage.caches.diagram = DiagramCache::default();
-    let text = match stage.view.looks.quiet {
-        true => "Heartbeats and local events are collapsed. Click a count to expand it.",
-        false => "All events are expanded.",
-    };
-    stage.notify(text.to_owned());
-}
-
-/// Unfolds the stretch that begins at this event.
-pub(in crate::session) fn unfold(stage: &mut Stage<'_>, first_event: u32) {
-    stage.view.looks.unfolded.insert(first_event);
-    stage.caches.diagram = DiagramCache::default();
 }

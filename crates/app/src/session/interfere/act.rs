@@ -132,7 +132,7 @@ pub(super) fn act_together(stage: &mut Stage<'_>, actions: &[Action]) -> Result<
         if is_live {
             stage.notify(PAST_CHANGED_NOTICE.to_owned());
         } else {
-            stage.show_abandoned_future(old_branch);
+            stage.note_abandoned_fork(old_branch);
         }
         stage.run.branch = stage.run.branches.list().len() - 1;
         stage.push_act_undo(undo_point);

@@ -200,8 +200,6 @@ fn view_row(message: &ViewMessage) -> Handling {
         | ViewMessage::NextAxis
         | ViewMessage::SetTimestamps(..)
         | ViewMessage::NextTimestamps
-        | ViewMessage::ToggleQuiet
-        | ViewMessage::Unfold(..)
         | ViewMessage::Lane(..)
         | ViewMessage::Turn
         | ViewMessage::ToggleSource => TOOL,

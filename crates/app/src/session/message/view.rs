@@ -25,10 +25,6 @@ pub enum ViewMessage {
     /// Shows another clock's timestamps at the events.
     SetTimestamps(TimestampKind),
     NextTimestamps,
-    /// Folds quiet stretches of the step axis, or none.
-    ToggleQuiet,
-    /// Unfolds the stretch that begins at this event.
-    Unfold(u32),
     /// Arranges the lanes of the diagram.
     Lane(LaneMessage),
     /// Lets time run down instead of right, or right again.

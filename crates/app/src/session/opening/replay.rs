@@ -75,7 +75,7 @@ fn finish_opening(stage: &mut Stage<'_>, Opening { replay, warnings, exercise }:
     next.live = document.is_playground().then(Live::default);
     next.pins = Pins::of_document_view(&document.view);
     next.record_futures();
-    *next.comparison.abandoned_branch_mut() = next.parent_or_newest_child();
+    next.comparison.abandoned = next.parent_or_newest_child();
     let is_first_program = stage.recording().plan().program.is_none() && next.recording().plan().program.is_some();
     let is_lab = lab_run(next.recording()).is_some();
     let is_first_run = stage.run.is_placeholder;

@@ -262,7 +262,7 @@ impl Stage<'_> {
     fn renumber_branches(&mut self, new_index: impl Fn(usize) -> Option<usize>) {
         self.run.branch = new_index(self.run.branch).unwrap_or(0);
         self.undo_stack.undone_forks = self.undo_stack.undone_forks.iter().copied().filter_map(&new_index).collect();
-        *self.comparison.abandoned_branch_mut() = self.comparison.abandoned_branch().and_then(&new_index);
+        self.comparison.abandoned = self.comparison.abandoned.and_then(&new_index);
         self.comparison.compare = self
             .comparison
             .compare

@@ -1,9 +1,8 @@
-//! The second fork that is shown with the run: the one that it is compared with, or the future that a change replaced.
+//! The second fork that is shown with the run, for comparison.
 
 use std::rc::Rc;
 
 use crate::model::ProcessId;
-use crate::scene::input::scene_input::AbandonedFuture;
 use crate::scene::words::sentence;
 use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
@@ -15,25 +14,13 @@ pub(in crate::session) const PAST_CHANGED_NOTICE: &str =
 /// Number of events that can be compared anew in each frame without a noticeable delay.
 const MAX_COMPARED_PER_FRAME: u32 = 2_000;
 
-/// Other branches in the picture: the comparison and the abandoned future.
+/// Which other branch is compared with the shown one.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct ComparisonState {
     /// The branch that is set beside this one.
     pub compare: Option<ComparisonSetup>,
-    /// Read it by [`ComparisonState::abandoned_branch`].
-    #[doc(hidden)]
-    pub ghost: Option<usize>,
-}
-
-impl ComparisonState {
-    /// The branch that was left by the last act, until it is dismissed.
-    pub fn abandoned_branch(&self) -> Option<usize> {
-        self.ghost
-    }
-
-    pub(in crate::session) fn abandoned_branch_mut(&mut self) -> &mut Option<usize> {
-        &mut self.ghost
-    }
+    /// The branch that the last act left. It is the first choice for a comparison.
+    pub abandoned: Option<usize>,
 }
 
 /// The fork that is set beside the one that is looked at, and how.
@@ -133,23 +120,11 @@ impl Shown {
         self.comparison_with(compare.other).comparison.aligned_event(recordings, 0, self.playback.event, compare.align)
     }
 
-    /// Abandoned future, as the diagram shows it.
-    pub(in crate::session) fn abandoned_future(&self) -> Option<AbandonedFuture<'_>> {
-        let branch = self.run.branches.list().get(self.comparison.abandoned_branch()?)?;
-        let cached = self.comparison_with(self.comparison.abandoned_branch()?);
-        let (base, events) = (cached.comparison.base, cached.unmatched_events.clone());
-        Some(AbandonedFuture { recording: &branch.recording, name: &branch.name, base, events })
-    }
-
-    /// Sentence about an event of the compared fork, or of the abandoned future.
+    /// Sentence about an event of the compared fork.
     pub(in crate::session) fn other_run_sentence(&self, event: u32) -> String {
-        let other = self.comparison.compare.map(|compare| compare.other).or(self.comparison.abandoned_branch());
-        let Some(branch) = other.and_then(|other| self.run.branches.list().get(other)) else { return String::new() };
-        let text = sentence::event(&branch.recording, event);
-        match self.comparison.compare {
-            Some(_) => format!("Step {event} of run 2. {text}"),
-            None => format!("Step {event} of the replaced run “{}”. {text}", branch.name),
-        }
+        let other = self.comparison.compare.and_then(|compare| self.run.branches.list().get(compare.other));
+        let Some(branch) = other else { return String::new() };
+        format!("Step {event} of run 2. {}", sentence::event(&branch.recording, event))
     }
 
     /// Sentence about the playhead of the other run, for screen readers.
@@ -164,8 +139,8 @@ impl Shown {
 impl Stage<'_> {
     /// After every message: keeps the compared fork different from the shown one, and records it equally far.
     pub(in crate::session) fn follow_branch_change(&mut self, previous_branch: usize) {
-        if self.run.branch != previous_branch && self.comparison.abandoned_branch() == Some(self.run.branch) {
-            *self.comparison.abandoned_branch_mut() =
+        if self.run.branch != previous_branch && self.comparison.abandoned == Some(self.run.branch) {
+            self.comparison.abandoned =
                 Some(previous_branch).filter(|previous_branch| *previous_branch < self.run.branches.list().len());
         }
         let (branch, branch_count) = (self.run.branch, self.run.branches.list().len());
@@ -183,8 +158,8 @@ impl Stage<'_> {
         self.run.branches.get_mut(other).recording.record_to(target_len);
     }
 
-    pub(in crate::session) fn show_abandoned_future(&mut self, abandoned: usize) {
-        *self.comparison.abandoned_branch_mut() = Some(abandoned);
+    pub(in crate::session) fn note_abandoned_fork(&mut self, abandoned: usize) {
+        self.comparison.abandoned = Some(abandoned);
         // A narrated run says what was changed, and has buttons for going back, which a notice would cover.
         if !self.is_narrated() {
             self.notify(PAST_CHANGED_NOTICE.to_owned());

@@ -1,7 +1,7 @@
 //! The user's view options and the zoom of the diagram, and how a link stores them.
 
 use crate::document::DocumentView;
-use crate::model::{ProcessId, Set};
+use crate::model::ProcessId;
 use crate::recorded::CountingRule;
 use crate::scene::draw::theme::Theme;
 use crate::scene::input::arrangement::ArenaArrangement;
@@ -25,10 +25,8 @@ pub struct ViewOptions {
     pub stamp: TimestampKind,
     /// The events that the clocks count, if the run is a drawing.
     pub counting: CountingRule,
-    /// Are quiet stretches of the step axis folded?
+    /// Whether the document asked for folded idle stretches. No picture reads it, but it is saved again.
     pub quiet: bool,
-    /// Unfolded stretches, by their first event.
-    pub unfolded: Set<u32>,
     /// Positions of processes in the arena.
     pub arrangement: ArenaArrangement,
     /// Do the arrow keys, and clicks into the arena, move the selected process?
@@ -55,17 +53,16 @@ pub struct ViewOptions {
 }
 
 impl ViewOptions {
-    /// View options of the same person for another run. What a document keeps, and what was unfolded and moved, comes
+    /// View options of the same person for another run. What a document keeps, and what was moved, comes
     /// from `run`.
     pub(in crate::session) fn carried_over_to(self, run: &ViewOptions) -> ViewOptions {
-        let ViewOptions { axis, lanes, stamp, counting, quiet, unfolded, arrangement, moving, charts, .. } =
-            run.clone();
-        ViewOptions { axis, lanes, stamp, counting, quiet, unfolded, arrangement, moving, charts, ..self }
+        let ViewOptions { axis, lanes, stamp, counting, quiet, arrangement, moving, charts, .. } = run.clone();
+        ViewOptions { axis, lanes, stamp, counting, quiet, arrangement, moving, charts, ..self }
     }
 
     /// View options for the same run under other settings, perhaps with another number of processes.
     pub(in crate::session) fn for_changed_plan(&self, old_process_count: u16, process_count: u16) -> ViewOptions {
-        let mut looks = ViewOptions { unfolded: Set::new(), ..self.clone() };
+        let mut looks = self.clone();
         if process_count != old_process_count {
             looks.lanes = LaneOrder::default();
             looks.arrangement.moved.retain(|process, _| process.0 < process_count);

@@ -183,8 +183,10 @@ fn a_reopened_run_keeps_its_abandoned_future() {
     let mut session = Session::landing();
     session.handle(PlaybackMessage::Seek(20));
     session.handle(ActMessage::Action(crash(A)));
-    let abandoned =
-        |session: &Session| session.abandoned_future().map(|abandoned| (abandoned.base, abandoned.events.to_vec()));
+    let abandoned = |session: &Session| {
+        let compared = session.comparison_with(session.comparison.abandoned?);
+        Some((compared.comparison.base, compared.unmatched_events.to_vec()))
+    };
     assert!(abandoned(&session).is_some_and(|(base, events)| base == 20 && !events.is_empty()));
     for text in [session.fragment(), session.file().expect("written").1] {
         let mut other = Session::landing();
@@ -212,8 +214,6 @@ fn nothing_of_one_scenario_stays_in_the_next() {
     for message in [
         Input::View(ViewMessage::SetAxis(TimeAxis::Real)),
         Input::View(ViewMessage::SetAxis(TimeAxis::Step)),
-        Input::View(ViewMessage::ToggleQuiet),
-        Input::View(ViewMessage::Unfold(3)),
         Input::Arena(ArenaMessage::SetLayout(ArenaLayout::Grid)),
         Input::Arena(ArenaMessage::MoveTo(A, (100, 100))),
         Input::Select(SelectionMessage::Select(Selection::Process(A))),

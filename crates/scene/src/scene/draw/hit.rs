@@ -6,7 +6,7 @@ use super::path::{Point, Rect, pt, segment_distance};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum HitTarget {
     Event(u32),
-    /// An event of the other run: a compared fork or an abandoned future.
+    /// An event of the compared fork.
     Other(u32),
     Message(u32),
     Process(u16),

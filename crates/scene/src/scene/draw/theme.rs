@@ -11,10 +11,27 @@ pub enum Hue {
     Red,
     Magenta,
     Slate,
+    Violet,
+    Teal,
+    Orange,
+    Navy,
+    Lime,
+    Plum,
+    Olive,
+    Taupe,
 }
 
 impl Hue {
-    pub const ALL: [Hue; 6] = [Hue::Blue, Hue::Amber, Hue::Green, Hue::Red, Hue::Magenta, Hue::Slate];
+    /// The hues that have a color of their own for every kind of [`Tone`].
+    pub const MAIN: [Hue; 6] = [Hue::Blue, Hue::Amber, Hue::Green, Hue::Red, Hue::Magenta, Hue::Slate];
+    /// The hues that only messages have. Each has a tint, and one color that is legible as text.
+    pub const OF_MESSAGES: [Hue; 8] =
+        [Hue::Violet, Hue::Teal, Hue::Orange, Hue::Navy, Hue::Lime, Hue::Plum, Hue::Olive, Hue::Taupe];
+
+    /// The position in [`Hue::OF_MESSAGES`], if it is one of those.
+    pub fn message_index(self) -> Option<usize> {
+        (self as usize).checked_sub(Hue::MAIN.len())
+    }
 
     pub fn name(self) -> &'static str {
         match self {
@@ -24,6 +41,14 @@ impl Hue {
             Hue::Red => "red",
             Hue::Magenta => "magenta",
             Hue::Slate => "slate",
+            Hue::Violet => "violet",
+            Hue::Teal => "teal",
+            Hue::Orange => "orange",
+            Hue::Navy => "navy",
+            Hue::Lime => "lime",
+            Hue::Plum => "plum",
+            Hue::Olive => "olive",
+            Hue::Taupe => "taupe",
         }
     }
 }
@@ -57,18 +82,30 @@ pub enum Tone {
 }
 
 impl Tone {
-    pub const COUNT: usize = 9 + 5 * 6;
+    pub const COUNT: usize = 9 + 5 * 6 + 2 * 8;
 
+    /// The tones that have a color of their own.
     pub fn all() -> impl Iterator<Item = Tone> {
         use Tone::{Canvas, Focus, Hairline, Ink0, Ink1, Ink2, Panel, Raised, Selection};
         let plain = [Ink0, Ink1, Ink2, Canvas, Panel, Raised, Hairline, Focus, Selection];
         let hued = [Tone::Hue as fn(Hue) -> Tone, Tone::Tint, Tone::Wash, Tone::TextHue, Tone::OnHue];
-        plain.into_iter().chain(hued.into_iter().flat_map(|tone| Hue::ALL.map(tone)))
+        let hued = hued.into_iter().flat_map(|tone| Hue::MAIN.map(tone));
+        plain.into_iter().chain(hued).chain(Hue::OF_MESSAGES.map(Tone::TextHue)).chain(Hue::OF_MESSAGES.map(Tone::Tint))
+    }
+
+    /// The tone in [`Tone::all`] whose color this one has.
+    fn source(self) -> Tone {
+        match self {
+            Tone::Hue(hue) if hue.message_index().is_some() => Tone::TextHue(hue),
+            Tone::Wash(hue) if hue.message_index().is_some() => Tone::Wash(Hue::Slate),
+            Tone::OnHue(hue) if hue.message_index().is_some() => Tone::OnHue(Hue::Slate),
+            _ => self,
+        }
     }
 
     /// Position in [`Tone::all`]: the painters cache colours by it.
     pub fn index(self) -> usize {
-        match self {
+        match self.source() {
             Tone::Ink0 => 0,
             Tone::Ink1 => 1,
             Tone::Ink2 => 2,
@@ -78,6 +115,8 @@ impl Tone {
             Tone::Hairline => 6,
             Tone::Focus => 7,
             Tone::Selection => 8,
+            Tone::TextHue(hue) if let Some(index) = hue.message_index() => 39 + index,
+            Tone::Tint(hue) if let Some(index) = hue.message_index() => 47 + index,
             Tone::Hue(hue) => 9 + hue as usize,
             Tone::Tint(hue) => 15 + hue as usize,
             Tone::Wash(hue) => 21 + hue as usize,
@@ -100,7 +139,7 @@ impl Tone {
 
     /// The custom property of `static/tokens.css`.
     pub fn property(self) -> String {
-        match self {
+        match self.source() {
             Tone::Ink0 => "--ink-0".into(),
             Tone::Ink1 => "--ink-1".into(),
             Tone::Ink2 => "--ink-2".into(),
@@ -131,8 +170,10 @@ pub enum Theme {
 
 struct Palette {
     plain: [&'static str; 9],
-    /// Hue, tint, wash, text, on; each in the order of [`Hue::ALL`].
+    /// Hue, tint, wash, text, on; each in the order of [`Hue::MAIN`].
     hued: [[&'static str; 6]; 5],
+    /// Text and tint, each in the order of [`Hue::OF_MESSAGES`].
+    of_messages: [[&'static str; 8]; 2],
 }
 
 const LIGHT: Palette = Palette {
@@ -143,6 +184,10 @@ const LIGHT: Palette = Palette {
         ["#EEF5FE", "#F8F5EC", "#F0F4F2", "#F6EDEB", "#FBEEF6", "#EFEFF0"],
         ["#1459C7", "#735600", "#2F6349", "#8F1D08", "#A81E7A", "#14202B"],
         ["#0F141A", "#0F141A", "#FFFFFF", "#FFFFFF", "#FFFFFF", "#FFFFFF"],
+    ],
+    of_messages: [
+        ["#7E30E1", "#00758F", "#BA4700", "#1C1A94", "#2A7A00", "#5E0F66", "#4A2A0C", "#756577"],
+        ["#EADDFA", "#D6E8ED", "#F3E1D6", "#DADAED", "#DCE9D6", "#E5D8E6", "#E2DCD8", "#E8E6E9"],
     ],
 };
 
@@ -155,6 +200,10 @@ const DARK: Palette = Palette {
         ["#6DB6FF", "#F4CE2E", "#63EDBA", "#FF7A57", "#E39AC4", "#EDF2F7"],
         ["#0F141A", "#0F141A", "#0F141A", "#0F141A", "#0F141A", "#0F141A"],
     ],
+    of_messages: [
+        ["#AE82FF", "#00B8C4", "#FFA24D", "#9CF6FF", "#6CC42B", "#F273FF", "#E4FF9E", "#B09468"],
+        ["#28253E", "#0C2E35", "#352A22", "#25383E", "#1D301C", "#33233E", "#31392F", "#282826"],
+    ],
 };
 
 const PROJECTOR: Palette = Palette {
@@ -166,6 +215,7 @@ const PROJECTOR: Palette = Palette {
         ["#1459C7", "#735600", "#2F6349", "#760F00", "#A81E7A", "#14202B"],
         ["#FFFFFF", "#FFFFFF", "#FFFFFF", "#FFFFFF", "#FFFFFF", "#FFFFFF"],
     ],
+    of_messages: LIGHT.of_messages,
 };
 
 impl Theme {
@@ -180,7 +230,8 @@ impl Theme {
         };
         match tone.index() {
             plain @ 0..9 => palette.plain[plain],
-            hued => palette.hued[(hued - 9) / 6][(hued - 9) % 6],
+            hued @ 9..39 => palette.hued[(hued - 9) / 6][(hued - 9) % 6],
+            of_message => palette.of_messages[(of_message - 39) / 8][(of_message - 39) % 8],
         }
     }
 
@@ -226,7 +277,6 @@ impl Theme {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::scene::draw::color::{Color, Extra};
 
     fn linear_channel(value: u8) -> f64 {
         let v = f64::from(value) / 255.0;
@@ -262,12 +312,12 @@ mod tests {
     #[test]
     fn marks_stand_out_from_every_background() {
         for theme in Theme::ALL {
-            for hue in Hue::ALL {
+            for hue in Hue::MAIN {
                 for surface in SURFACES {
                     assert_contrast(theme, Tone::Hue(hue), surface, 3.0);
                 }
                 // A message may cross any lane's wash.
-                for wash in Hue::ALL {
+                for wash in Hue::MAIN {
                     assert_contrast(theme, Tone::Hue(hue), Tone::Wash(wash), 3.0);
                 }
             }
@@ -280,7 +330,7 @@ mod tests {
     #[test]
     fn text_can_be_read() {
         for theme in Theme::ALL {
-            for hue in Hue::ALL {
+            for hue in Hue::MAIN {
                 for surface in SURFACES {
                     assert_contrast(theme, Tone::TextHue(hue), surface, 4.5);
                 }
@@ -289,8 +339,8 @@ mod tests {
                 assert_contrast(theme, Tone::Ink0, Tone::Wash(hue), 11.0);
             }
             for surface in SURFACES {
-                for extra in Extra::all() {
-                    assert!(contrast(extra.value(theme), theme.colour(surface)) >= 4.5, "{theme:?}: {extra:?}");
+                for hue in Hue::OF_MESSAGES {
+                    assert_contrast(theme, Tone::Hue(hue), surface, 4.5);
                 }
                 assert_contrast(theme, Tone::Ink0, surface, 7.0);
                 assert_contrast(theme, Tone::Ink1, surface, 4.5);
@@ -316,12 +366,12 @@ mod tests {
                 // A ratio of 7 is enough (WCAG AAA).
                 assert!(contrast(after, background) >= contrast(before, background).min(7.0), "{theme:?} {tone:?}");
             }
-            for family in Hue::ALL {
+            for family in Hue::MAIN {
                 let hue = stronger(Tone::Hue(family));
                 for background in [Tone::Canvas, Tone::Panel, Tone::Raised, Tone::OnHue(family)] {
                     assert!(contrast(hue, stronger(background)) >= 4.5, "{theme:?}: {family:?} on {background:?}");
                 }
-                for wash in Hue::ALL {
+                for wash in Hue::MAIN {
                     assert!(contrast(hue, stronger(Tone::Wash(wash))) >= 4.5, "{theme:?}: {family:?} on {wash:?}");
                 }
             }
@@ -360,16 +410,8 @@ mod tests {
                 let value = block.split(&key).nth(1).and_then(|rest| rest.split(';').next());
                 assert_eq!(value, Some(theme.colour(tone)), "{theme:?} {}", tone.property());
             }
-            for extra in Extra::all() {
-                let line = format!("--text-{}: {};", Color::Extra(extra).name(), extra.value(theme));
-                assert!(block.contains(&line), "{theme:?} {line}");
-            }
             let colours = block.matches('#').count();
-            assert_eq!(
-                colours,
-                Tone::COUNT + Extra::COUNT,
-                "{theme:?}: a colour of the page that the table does not know"
-            );
+            assert_eq!(colours, Tone::COUNT, "{theme:?}: a colour of the page that the table does not know");
             for (key, factor) in [("--stroke: ", theme.stroke()), ("--density: ", theme.density())] {
                 let value = block.split(key).nth(1).and_then(|rest| rest.split(';').next());
                 assert_eq!(value.map_or(Ok(1.0), str::parse), Ok(factor), "{theme:?} {key}");

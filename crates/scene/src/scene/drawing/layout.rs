@@ -1,6 +1,5 @@
 //! Positions in a drawing: lanes from the top, events in columns from left to right.
 
-use super::style::DrawingStyle;
 use super::{Blanks, DrawingOptions};
 use crate::model::ProcessId;
 use crate::recorded::{LogicalClock, RecordedRun, Span};
@@ -40,7 +39,7 @@ pub struct DrawingLayout {
     pub top: f32,
     process_count: u16,
     last_column: u32,
-    pub(super) style: DrawingStyle,
+    pub(super) is_downward: bool,
 }
 
 impl DrawingLayout {
@@ -96,12 +95,11 @@ impl DrawingLayout {
             top: header_height + VERTICAL_MARGIN,
             process_count,
             last_column,
-            style: DrawingStyle::default(),
+            is_downward: false,
         }
     }
 
-    pub(super) fn with_style(self, style: DrawingStyle, width: f32) -> DrawingLayout {
-        let Some(step) = style.downward_step else { return DrawingLayout { style, ..self } };
+    pub(super) fn downward(self, step: f32, width: f32) -> DrawingLayout {
         let gaps = f32::from(self.process_count.saturating_sub(1)).max(1.0);
         // Wide rows need no whole row before their first event.
         let start = NAME_HEIGHT - (step - 30.0).max(0.0);
@@ -112,28 +110,24 @@ impl DrawingLayout {
             step,
             pitch: (width - 2.0 * SIDE_MARGIN) / gaps,
             top: SIDE_MARGIN,
-            style,
+            is_downward: true,
             ..self
         }
     }
 
-    pub(super) fn is_downward(&self) -> bool {
-        self.style.downward_step.is_some()
-    }
-
     /// Where the lanes are drawn from.
     pub(super) fn lane_start(&self) -> f32 {
-        if self.is_downward() { NAME_HEIGHT } else { self.start }
+        if self.is_downward { NAME_HEIGHT } else { self.start }
     }
 
     /// The point, or the offset, that is this far along the lanes and this far across them.
     pub(super) fn point(&self, along: f32, across: f32) -> Point {
-        if self.is_downward() { pt(across, along) } else { pt(along, across) }
+        if self.is_downward { pt(across, along) } else { pt(along, across) }
     }
 
     /// How far a point is along the lanes, and how far across them.
     pub(super) fn coordinates(&self, point: Point) -> (f32, f32) {
-        if self.is_downward() { (point.y, point.x) } else { (point.x, point.y) }
+        if self.is_downward { (point.y, point.x) } else { (point.x, point.y) }
     }
 
     /// The y of a lane.

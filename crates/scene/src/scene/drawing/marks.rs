@@ -20,7 +20,7 @@ pub fn draw_lanes(list: &mut DisplayList, run: &RecordedRun, layout: &DrawingLay
         let y = layout.lane(process);
         let start = layout.point(layout.lane_start(), y);
         list.line(start, layout.point(layout.end(), y), Stroke::new(Tone::Ink0, 2.0));
-        if layout.is_downward() {
+        if layout.is_downward {
             let (font, name) = fit_name(measure, &recorded.name, NAME_FONT, layout.pitch - 8.0);
             list.text(Text::new(name, start - pt(0.0, 10.0), font, Tone::Ink0).middle());
             continue;
@@ -109,12 +109,13 @@ pub fn draw_messages(
     list: &mut DisplayList,
     run: &RecordedRun,
     layout: &DrawingLayout,
+    options: &DrawingOptions,
     labels: &mut DrawingLabels<'_>,
 ) {
     for (number, message) in (0u32..).zip(&run.messages) {
         let at = |event: u32| layout.event(run, event);
         let mut arrows: Vec<(Point, Point, Stroke, bool)> = Vec::new();
-        let solid = if layout.style.control_messages.contains(&number) {
+        let solid = if options.control_messages.contains(&number) {
             Stroke::new(Tone::Hue(CONTROL_HUE), 2.0).dash(Dash::Of(2.0, 3.0))
         } else {
             Stroke::new(Tone::Hue(Hue::Blue), 2.0)

@@ -9,7 +9,6 @@ mod layout;
 mod marks;
 mod of_run;
 mod sheet;
-pub(crate) mod style;
 mod words;
 
 pub use layout::DrawingLayout;
@@ -74,6 +73,11 @@ pub struct DrawingOptions {
     pub title: String,
     /// Line under the title: the rule by which clocks count.
     pub rule: String,
+    /// If time runs downward, as it does on a phone, this is the distance between rows of events. Such a drawing is
+    /// exactly as wide as its space.
+    pub downward_step: Option<f32>,
+    /// The indices of the messages that only control the algorithm, such as markers. They are dotted, and in another color.
+    pub control_messages: Vec<u32>,
 }
 
 /// Draws a run in the given `space`, px; the picture grows if the run needs more.
@@ -83,7 +87,11 @@ pub fn drawing(
     measure: &dyn TextMeasure,
     space: (f32, f32),
 ) -> (DisplayList, DrawingLayout) {
-    style::styled_drawing(run, options, style::DrawingStyle::default(), measure, space)
+    let mut layout = DrawingLayout::new(run, options, measure, space);
+    if let Some(step) = options.downward_step {
+        layout = layout.downward(step, space.0);
+    }
+    (draw(run, options, &layout, measure), layout)
 }
 
 fn draw(run: &RecordedRun, options: &DrawingOptions, layout: &DrawingLayout, measure: &dyn TextMeasure) -> DisplayList {
@@ -95,10 +103,10 @@ fn draw(run: &RecordedRun, options: &DrawingOptions, layout: &DrawingLayout, mea
     if options.cuts {
         marks::draw_cuts(&mut list, run, layout, options, &mut labels);
     }
-    marks::draw_messages(&mut list, run, layout, &mut labels);
+    marks::draw_messages(&mut list, run, layout, options, &mut labels);
     marks::draw_events(&mut list, run, layout, options);
     labels.label_events(&mut list, run, options);
-    labels.label_messages(&mut list, run);
+    labels.label_messages(&mut list, run, options);
     labels.draw_notes(&mut list, run);
     list
 }

@@ -74,7 +74,7 @@ impl<'a> DrawingLabels<'a> {
 
     /// Reserves a free area of this size near a mark: the first candidate that the fewest lines cross.
     fn reserve_near(&mut self, at: Point, width: f32, height: f32) -> Option<Rect> {
-        if self.layout.is_downward() {
+        if self.layout.is_downward {
             return self.reserve_beside(at, width, height);
         }
         let offset = EVENT_RADIUS + 5.0 + height / 2.0;
@@ -176,9 +176,9 @@ impl<'a> DrawingLabels<'a> {
         list.hit(HitShape::Rect(area), HitTarget::Event(event), format!("timestamp of {}", run.label(event)));
     }
 
-    pub fn label_messages(&mut self, list: &mut DisplayList, run: &RecordedRun) {
+    pub fn label_messages(&mut self, list: &mut DisplayList, run: &RecordedRun, options: &DrawingOptions) {
         for (number, message) in (0u32..).zip(&run.messages).filter(|(_, message)| !message.text.is_empty()) {
-            let hue = if self.layout.style.control_messages.contains(&number) { CONTROL_HUE } else { Hue::Blue };
+            let hue = if options.control_messages.contains(&number) { CONTROL_HUE } else { Hue::Blue };
             let from = message.sent.or(message.received.first().copied());
             let Some(from) = from.map(|event| self.layout.event(run, event)) else { continue };
             let to = match message.received.first() {

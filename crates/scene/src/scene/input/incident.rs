@@ -1,8 +1,6 @@
 //! What the pictures and the text of a counterexample point out: the violation, the step that matters, the values of
 //! the messages, the client operations, and the deliveries that change nothing.
 
-use std::rc::Rc;
-
 use orrery_core::internal::{
     Directive, RETRY, WayOut, is_graded_run, last_way_out, property_subject, wait_text, with_process_names,
 };
@@ -251,11 +249,6 @@ impl Incident {
         labels.push(name.to_owned());
         labels
     }
-
-    /// Makes the pictures of this input show their run as a counterexample.
-    pub fn show_in(self: Rc<Incident>, input: &mut SceneInput<'_>) {
-        input.ruler.incident = Some(self);
-    }
 }
 
 /// Adds the operation that begins in this event, and ends those that return in it.
@@ -309,7 +302,7 @@ fn is_quiet(row: &EventRow, replayed: &ReplayedEvent) -> bool {
 
 impl SceneInput<'_> {
     pub(crate) fn incident(&self) -> Option<&Incident> {
-        self.ruler.incident.as_deref()
+        self.incident.as_deref()
     }
 
     /// The event that is highlighted as the current one.

@@ -1,7 +1,6 @@
 //! Input of the pictures: one moment of one run, and the choices of the person.
 
 pub mod moved_event;
-pub mod folded_stretches;
 pub mod lane_order;
 pub mod geometry;
 pub mod time_scale;

@@ -1,7 +1,6 @@
 //! The colors of messages. Each kind gets its own in order of appearance, and a reply has the color of its request.
 
 use crate::model::{MessageFamily, MessageKind, ReplyVerdict};
-use crate::scene::draw::color::{Color, Extra};
 use crate::scene::draw::theme::Hue;
 use crate::scene::input::scene_input::SceneInput;
 use crate::sim::EventKind;
@@ -11,13 +10,12 @@ use crate::trace::{MessageRow, Recording};
 const MAX_READ: u32 = 2_000;
 /// A reply's request is looked for among this many earlier messages.
 const MAX_REQUEST_AGE: u32 = 64;
-/// The number of extra colors that share a shape of capsule. Color alone would not tell a dozen types apart.
+/// The number of hues in [`Hue::OF_MESSAGES`] that share a shape of capsule. Color alone would not tell a dozen types apart.
 const COLORS_PER_SHAPE: usize = 4;
 
 /// The colors of ordinary kinds, from the most vivid to the most muted. Magenta is kept for rejections, and red for faults.
-fn colors() -> impl DoubleEndedIterator<Item = Color> {
-    let vivid = [Hue::Blue, Hue::Green, Hue::Amber].map(Color::Hue);
-    vivid.into_iter().chain(Extra::all().map(Color::Extra)).chain([Color::SLATE])
+fn colors() -> impl DoubleEndedIterator<Item = Hue> {
+    [Hue::Blue, Hue::Green, Hue::Amber].into_iter().chain(Hue::OF_MESSAGES).chain([Hue::Slate])
 }
 
 #[derive(Clone, Copy)]
@@ -32,7 +30,7 @@ struct KindStyle {
     /// Whether it gets a muted color.
     is_background: bool,
     has_appeared: bool,
-    color: Option<Color>,
+    color: Option<Hue>,
     /// The outline of its capsule, once it has been given one.
     shape: Option<usize>,
 }
@@ -67,7 +65,7 @@ impl KindStyle {
         }
         // Each text of a record is a kind. A color that stood for several unrelated texts would only mislead.
         if algorithm.is_plain_record() && kinds.len() > colors().count() {
-            kinds.iter_mut().for_each(|style| style.color = Some(Color::Hue(Hue::Blue)));
+            kinds.iter_mut().for_each(|style| style.color = Some(Hue::Blue));
         }
         kinds
     }
@@ -110,7 +108,7 @@ impl<'a> Palette<'a> {
         let mut palette = Palette { recording, kinds: KindStyle::all_of(recording) };
 
         // Kinds that the other run has shown keep their colors, and the rest avoid those colors if they can.
-        let mut avoided: Vec<Color> = Vec::new();
+        let mut avoided: Vec<Hue> = Vec::new();
         for (name, color) in beside.map(Palette::shown_colors).unwrap_or_default() {
             avoided.push(color);
             if let Some(index) = recording.algorithm().kinds().iter().position(|kind| kind.name == name) {
@@ -132,28 +130,28 @@ impl<'a> Palette<'a> {
     }
 
     /// The names of the kinds that have appeared in colors of their own, with those colors.
-    fn shown_colors(&self) -> Vec<(&str, Color)> {
+    fn shown_colors(&self) -> Vec<(&str, Hue)> {
         let kinds = self.recording.algorithm().kinds().iter().zip(&self.kinds);
         let appeared = kinds.filter(|(_, style)| style.has_appeared);
         appeared.filter_map(|(kind, style)| Some((kind.name, style.color?))).collect()
     }
 
     /// Gives a kind its color and its shape, unless it has them. Colors repeat only when all of them are in use.
-    fn assign(&mut self, index: usize, avoided: &[Color]) {
+    fn assign(&mut self, index: usize, avoided: &[Hue]) {
         let owner = self.kinds[index].colored_like;
         let style = self.kinds[owner];
         if style.color.is_none() && style.takes_color {
-            let mut choices: Vec<Color> = colors().collect();
+            let mut choices: Vec<Hue> = colors().collect();
             if style.is_rejection {
                 // A second kind of rejection mustn't look like a success.
-                choices.retain(|color| matches!(color, Color::Extra(_)));
-                choices.insert(0, Color::MAGENTA);
+                choices.retain(|color| color.message_index().is_some());
+                choices.insert(0, Hue::Magenta);
             } else if style.is_background {
                 choices.reverse();
             }
-            let cost = |color: &Color| {
+            let cost = |color: &Hue| {
                 let uses = self.kinds.iter().filter(|other| other.color == Some(*color)).count();
-                (uses, *color != Color::MAGENTA && avoided.contains(color))
+                (uses, *color != Hue::Magenta && avoided.contains(color))
             };
             self.kinds[owner].color = choices.into_iter().min_by_key(cost);
         }
@@ -163,7 +161,7 @@ impl<'a> Palette<'a> {
         if own.shape.is_none() && own.takes_color && !own.is_heartbeat {
             let color = self.kinds[owner].color;
             let is_alike = |other: &&KindStyle| other.shape.is_some() && self.kinds[other.colored_like].color == color;
-            let first = if let Some(Color::Extra(extra)) = color { 1 + extra.index() / COLORS_PER_SHAPE } else { 0 };
+            let first = color.and_then(Hue::message_index).map_or(0, |index| 1 + index / COLORS_PER_SHAPE);
             self.kinds[index].shape = Some(first + self.kinds.iter().filter(is_alike).count());
         }
     }
@@ -192,12 +190,12 @@ impl<'a> Palette<'a> {
     }
 
     /// The color of a message's kind or of its request. Any other reply that says no is magenta.
-    pub fn color(&self, row: &MessageRow) -> Color {
+    pub fn color(&self, row: &MessageRow) -> Hue {
         if row.sign == Some(ReplyVerdict::No) && !self.style(row).is_some_and(|style| style.is_rejection) {
-            return Color::MAGENTA;
+            return Hue::Magenta;
         }
         let own = |row: &MessageRow| self.kinds[self.style(row)?.colored_like].color;
-        own(row).or_else(|| own(self.request_of(row)?)).unwrap_or(Color::SLATE)
+        own(row).or_else(|| own(self.request_of(row)?)).unwrap_or(Hue::Slate)
     }
 
     /// Which outline Network gives to a message's capsule.

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use super::arrangement::ArenaArrangement;
 use super::geometry::{DiagramGeometry, Viewport};
+use super::incident::Incident;
 use super::lane_order::LaneOrder;
 use super::time_scale::{TimeAxis, TimeScale};
 use super::timestamps::{TimestampCache, TimestampKind};
@@ -71,19 +72,8 @@ pub struct SceneInput<'a> {
     /// Read it by [`SceneInput::viewpoint`].
     #[doc(hidden)]
     pub eyes: Option<Rc<Viewpoint>>,
-    /// Read it by [`SceneInput::abandoned_future`].
-    #[doc(hidden)]
-    pub ghost: Option<AbandonedFuture<'a>>,
-}
-
-/// Another fork, as far as it differs from the one that is looked at.
-pub struct AbandonedFuture<'a> {
-    pub recording: &'a Recording,
-    pub name: &'a str,
-    /// The last event that both share.
-    pub base: u32,
-    /// Events that the shown run does not have, ascending.
-    pub events: Rc<Vec<u32>>,
+    /// The run as a counterexample.
+    pub incident: Option<Rc<Incident>>,
 }
 
 impl<'a> SceneInput<'a> {
@@ -112,7 +102,7 @@ impl<'a> SceneInput<'a> {
             stamps: None,
             counting: CountingRule::Every,
             arrangement: ArenaArrangement::default(),
-            ghost: None,
+            incident: None,
             eyes: None,
         }
     }
@@ -130,11 +120,6 @@ impl<'a> SceneInput<'a> {
     /// Knowledge of the process whose lens is on; `None` if the whole run is shown.
     pub fn viewpoint(&self) -> Option<&Viewpoint> {
         self.eyes.as_deref()
-    }
-
-    /// Abandoned future: the events that an action in the past has replaced.
-    pub fn abandoned_future(&self) -> Option<&AbandonedFuture<'a>> {
-        self.ghost.as_ref()
     }
 
     /// Number of processes.
@@ -176,9 +161,6 @@ impl<'a> SceneInput<'a> {
         if !self.order.is_usual() {
             let hidden = |row: &MessageRow| self.is_hidden(row.id.from) || self.is_hidden(row.id.to);
             serials.retain(|&serial| self.recording.message(serial).is_none_or(|row| !hidden(row)));
-        }
-        if let Some(folds) = &self.time_scale().folds {
-            serials.retain(|&serial| self.recording.message(serial).is_none_or(|row| !folds.swallows(row)));
         }
         if let Some(viewpoint) = self.viewpoint() {
             serials.retain(|&serial| self.recording.message(serial).is_some_and(|row| viewpoint.knows(row)));

@@ -3,11 +3,7 @@
 //! A position is counted in units, each as wide as one step of the step axis. Positions are computed on demand, with at
 //! most one binary search in the recording.
 
-use std::rc::Rc;
-
-use super::folded_stretches::FoldedStretches;
 use super::geometry::DiagramGeometry;
-use super::incident::Incident;
 use super::moved_event::MovedEvent;
 use crate::causality::{CausalOrder, ProcessEvent};
 use crate::model::{ProcessId, Time};
@@ -74,8 +70,6 @@ pub(crate) const MAX_SCANNED_EVENTS: u32 = 4096;
 pub struct TimeScale<'a> {
     pub axis: TimeAxis,
     recording: &'a Recording,
-    /// Stretches of the step axis that are folded.
-    pub folds: Option<Rc<FoldedStretches>>,
     /// Microseconds in a unit.
     pub micros: u64,
     /// Time of the clock that is furthest behind at the start, in microseconds.
@@ -84,8 +78,6 @@ pub struct TimeScale<'a> {
     pub columns: Option<(u32, &'a [u32])>,
     /// On the axis of steps: an event that is drawn elsewhere on its lane.
     pub shift: Option<MovedEvent>,
-    /// The run as a counterexample. It belongs to `SceneInput`, which is released and can't grow.
-    pub(super) incident: Option<Rc<Incident>>,
 }
 
 impl<'a> TimeScale<'a> {
@@ -98,26 +90,17 @@ impl<'a> TimeScale<'a> {
         // On average events are as far apart as steps are. Round numbers, so that a run that grows does not shift.
         let last = recording.last();
         let average = recording.row(last).map_or(0, |row| row.at.0) / u64::from(last.max(1));
-        TimeScale {
-            axis,
-            recording,
-            folds: None,
-            micros: floor_round_number(average),
-            base,
-            columns: None,
-            shift: None,
-            incident: None,
-        }
+        TimeScale { axis, recording, micros: floor_round_number(average), base, columns: None, shift: None }
     }
 
     /// Is the position of each event its number, apart from a moved event?
     fn is_plain_step_axis(&self) -> bool {
-        self.axis == TimeAxis::Step && self.folds.is_none() && self.columns.is_none()
+        self.axis == TimeAxis::Step && self.columns.is_none()
     }
 
     /// Scale with the same axis for another run.
     pub fn over(&self, recording: &'a Recording) -> TimeScale<'a> {
-        TimeScale { recording, folds: None, ..self.clone() }
+        TimeScale { recording, ..self.clone() }
     }
 
     /// Scale with one event moved to another position.
@@ -146,13 +129,12 @@ impl<'a> TimeScale<'a> {
     /// Position that a lane has reached at an event of any process.
     fn lane_position_at(&self, event: u32, process: ProcessId) -> f32 {
         match self.axis {
-            TimeAxis::Step => match (self.columns, &self.folds) {
-                (Some((base, columns)), _) if event > base => {
+            TimeAxis::Step => match self.columns {
+                Some((base, columns)) if event > base => {
                     let column = columns.get((event - base - 1) as usize).copied();
                     // Events after the compared ones follow the last column.
                     column.map_or_else(|| extrapolate_column(event, base, columns), |column| column as f32)
                 }
-                (None, Some(folds)) => folds.place(event),
                 _ => self.shift.map_or(event, |shift| shift.place(event, process)) as f32,
             },
             TimeAxis::Real => self.recording.row(event).map_or(0.0, |row| self.micros_to_units(row.at.0)),

@@ -7,7 +7,6 @@ use orrery_core::internal::{Amount, with_process_names};
 use super::axis::ValueRange;
 use super::panels::{Curve, Form, Lane, MAX_DEFAULT_LANES, Panel, TimeCharts};
 use crate::model::{Map, ProcessId, RoleStyle, Set, Time};
-use crate::scene::draw::color::Color;
 use crate::scene::draw::theme::Hue;
 use crate::scene::input::palette::Palette;
 use crate::scene::input::scene_input::SceneInput;
@@ -25,7 +24,7 @@ const MAX_NAMES: usize = 2;
 struct Sample {
     at: Time,
     /// The number of messages in flight, by their color and their name in the legend.
-    in_flight: Map<(Color, u16), u32>,
+    in_flight: Map<(Hue, u16), u32>,
     leaders: Vec<ProcessId>,
     /// The processes that have a request without a result.
     waiting: Set<ProcessId>,
@@ -79,21 +78,21 @@ impl RunSamples {
 
     /// A curve for each color of the picture. Replies count with their requests, whose color they have.
     fn message_curves(&self, input: &SceneInput<'_>) -> Vec<Curve> {
-        let seen: Set<(Color, u16)> =
+        let seen: Set<(Hue, u16)> =
             self.0.iter().flat_map(|(_, sample)| sample.in_flight.iter().map(|(key, _)| *key)).collect();
-        let seen: Vec<(Color, u16)> = seen.into_iter().collect();
-        let curve = |same: &[(Color, u16)]| {
+        let seen: Vec<(Hue, u16)> = seen.into_iter().collect();
+        let curve = |same: &[(Hue, u16)]| {
             let color = same[0].0;
             let names: Vec<&str> =
                 same.iter().map(|(_, kind)| message_name(&**input.recording.algorithm(), *kind)).collect();
             let label = match names[..] {
-                _ if color == Color::MAGENTA => "rejections".to_owned(),
+                _ if color == Hue::Magenta => "rejections".to_owned(),
                 [first, second] if first.len() + second.len() < 18 && first != second => format!("{first}, {second}"),
                 [first, ..] if names.len() > MAX_NAMES => format!("{first}, …"),
                 _ => names[0].to_owned(),
             };
             let count = |sample: &Sample| same.iter().filter_map(|key| sample.in_flight.get(key)).sum::<u32>();
-            Curve { color, ..self.curve(&label, color.hue(), |sample| Some(Amount::whole(count(sample)))) }
+            self.curve(&label, color, |sample| Some(Amount::whole(count(sample))))
         };
         let mut curves: Vec<Curve> = seen.chunk_by(|one, next| one.0 == next.0).map(curve).collect();
         if curves.is_empty() {

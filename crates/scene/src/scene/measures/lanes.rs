@@ -35,7 +35,7 @@ pub fn draw(list: &mut DisplayList, frame: &Frame<'_>, panel: &Panel, area: &Rec
                 _ if is_roomy => {
                     list.faded(0.2, |list| frame.fill_under(list, &lane.curve, panel.range, &row));
                     for stretch in frame.stretches((&lane.curve.points, lane.curve.form), panel.range, &row) {
-                        list.polyline(stretch, Stroke::new(lane.curve.color.tone(), 1.25));
+                        list.polyline(stretch, Stroke::new(Tone::Hue(lane.curve.color), 1.25));
                     }
                 }
                 _ => draw_shades(list, frame, panel, lane, &row),
@@ -83,7 +83,7 @@ fn draw_ticks(list: &mut DisplayList, frame: &Frame<'_>, lane: &Lane, row: &Rect
             None => rects.push(Rect::new(x - 0.75, row.y, 1.5, row.h)),
         }
     }
-    list.items.push(DrawItem::Boxes { rects, ground: None, fill: Fill::Solid(lane.curve.color.tone()) });
+    list.items.push(DrawItem::Boxes { rects, ground: None, fill: Fill::Solid(Tone::Hue(lane.curve.color)) });
 }
 
 fn draw_shades(list: &mut DisplayList, frame: &Frame<'_>, panel: &Panel, lane: &Lane, row: &Rect) {

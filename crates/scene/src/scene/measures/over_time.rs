@@ -7,7 +7,6 @@ use super::lanes;
 use super::panels::{Curve, Form, Panel, TimeCharts};
 use super::style::{DASHES, Labels, TICK, TITLE, VALUE, width};
 use crate::model::Time;
-use crate::scene::draw::color::{Color, colored};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, ItemGroup, Stroke, Text};
 use crate::scene::draw::path::{Path, Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontTable, fit};
@@ -156,8 +155,8 @@ fn legend_places(frame: &Frame<'_>, panel: &Panel) -> Vec<Point> {
 }
 
 fn stroke(curve: &Curve, index: usize) -> Stroke {
-    let is_main = curve.color == Color::Hue(Hue::Green);
-    Stroke::new(curve.color.tone(), if is_main { 2.5 } else { 1.5 }).dash(DASHES[index % DASHES.len()])
+    let is_main = curve.color == Hue::Green;
+    Stroke::new(Tone::Hue(curve.color), if is_main { 2.5 } else { 1.5 }).dash(DASHES[index % DASHES.len()])
 }
 
 /// The stroke of each curve. The successes get the solid line.
@@ -177,12 +176,12 @@ fn draw_heading(list: &mut DisplayList, frame: &Frame<'_>, panel: &Panel, legend
     draw_title(list, frame, &panel.title, top);
     for ((curve, stroke), place) in panel.curves.iter().zip(strokes(panel)).zip(legend) {
         let (x, y) = (place.x + SWATCH + 6.0, baseline + place.y);
-        colored(list, curve.color, |list| list.line(pt(place.x, y - 4.5), pt(place.x + SWATCH, y - 4.5), stroke));
+        list.line(pt(place.x, y - 4.5), pt(place.x + SWATCH, y - 4.5), stroke);
         list.text(Text::new(&curve.label, pt(x, y), Font::BODY, Tone::Ink1));
         if let Some(now) = frame.now {
             let value = frame.value(curve, now).map_or("–".to_owned(), |value| value.text(panel.is_duration));
             let at = pt(x + width(&curve.label, Font::BODY) + 5.0, y);
-            colored(list, curve.color, |list| list.text(Text::new(value, at, VALUE, curve.color.text_tone())));
+            list.text(Text::new(value, at, VALUE, Tone::TextHue(curve.color)));
         }
     }
 }
@@ -250,7 +249,7 @@ impl Frame<'_> {
             (if curve.peaks.is_empty() { &curve.points } else { &curve.peaks }, range.y(Amount(0), area));
         for mut stretch in self.stretches((outline, curve.form), range, area) {
             stretch.extend([pt(stretch[stretch.len() - 1].x, zero), pt(stretch[0].x, zero)]);
-            colored(list, curve.color, |list| list.fill_path(Path::polygon(&stretch), Fill::Solid(curve.color.tone())));
+            list.fill_path(Path::polygon(&stretch), Fill::Solid(Tone::Hue(curve.color)));
         }
     }
 }
@@ -300,12 +299,10 @@ fn draw_plot(list: &mut DisplayList, frame: &Frame<'_>, panel: &Panel, area: &Re
                 if curve.form == Form::Dots || stretch.len() == 1 {
                     let radius = if curve.form == Form::Dots { 3.0 } else { 1.5 };
                     for at in stretch {
-                        colored(list, curve.color, |list| {
-                            list.circle(at, radius, Some(Fill::Solid(stroke.tone)), None)
-                        });
+                        list.circle(at, radius, Some(Fill::Solid(stroke.tone)), None);
                     }
                 } else {
-                    colored(list, curve.color, |list| list.polyline(stretch, stroke));
+                    list.polyline(stretch, stroke);
                 }
             }
         }
@@ -326,8 +323,8 @@ fn draw_plot(list: &mut DisplayList, frame: &Frame<'_>, panel: &Panel, area: &Re
         let Some(value) = frame.value(curve, now) else { continue };
         let y = range.y(value, area);
         if curve.form != Form::Dots {
-            let fill = Some(Fill::Solid(curve.color.tone()));
-            colored(list, curve.color, |list| list.circle(pt(x, y), 4.0, fill, Some(Stroke::new(Tone::Canvas, 1.5))));
+            let fill = Some(Fill::Solid(Tone::Hue(curve.color)));
+            list.circle(pt(x, y), 4.0, fill, Some(Stroke::new(Tone::Canvas, 1.5)));
         }
         if panel.curves.len() == 1 {
             let text = value.text(panel.is_duration);

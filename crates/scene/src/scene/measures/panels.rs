@@ -9,7 +9,6 @@ use super::bars::Bars;
 use super::choices::ChartChoices;
 use super::style::{self, measure_label};
 use crate::model::{ProcessId, SECOND, Time};
-use crate::scene::draw::color::Color;
 use crate::scene::draw::theme::Hue;
 use crate::scene::words::sentence::capital;
 use crate::sim::MeasureKind;
@@ -81,7 +80,7 @@ pub(super) enum Form {
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Curve {
     pub label: String,
-    pub color: Color,
+    pub color: Hue,
     pub form: Form,
     pub is_filled: bool,
     /// A point without a value interrupts the line.
@@ -101,7 +100,7 @@ pub(super) struct Lane {
 
 impl Curve {
     pub fn new(label: String, hue: Hue, form: Form, points: Vec<(Time, Option<Amount>)>) -> Curve {
-        Curve { label, color: Color::Hue(hue), form, is_filled: false, points, peaks: Vec::new(), quoted: Vec::new() }
+        Curve { label, color: hue, form, is_filled: false, points, peaks: Vec::new(), quoted: Vec::new() }
     }
 
     pub fn value_at(&self, at: Time) -> Option<Amount> {

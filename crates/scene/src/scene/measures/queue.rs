@@ -194,6 +194,6 @@ fn squares(list: &mut DisplayList, rects: Vec<Rect>, kind: Option<usize>, kinds:
             let outline = rects.iter().flat_map(|rect| Path::circle(rect.centre(), rect.w / 2.0).0).collect();
             list.fill_path(Path(outline), Fill::Solid(tone));
         }
-        Hue::Blue => list.items.push(DrawItem::Boxes { rects, ground: None, fill: Fill::Solid(tone) }),
+        _ => list.items.push(DrawItem::Boxes { rects, ground: None, fill: Fill::Solid(tone) }),
     }
 }

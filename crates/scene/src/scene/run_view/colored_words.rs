@@ -6,7 +6,7 @@ use super::network::parts::cast::{MAX_CARDS, PartsReader};
 use super::network::parts::look::hue_of;
 use super::outline::Outline;
 use crate::model::ProcessId;
-use crate::scene::draw::color::Color;
+use crate::scene::draw::theme::Hue;
 use crate::scene::input::palette::Palette;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::words::generic::message_name;
@@ -17,9 +17,9 @@ const MAX_MESSAGES_READ: u32 = 100;
 const MIN_CHARS: usize = 3;
 
 /// The names of recent messages, and with `has_fills` also the words of the fills, each with its color.
-pub fn colored_words(input: &SceneInput<'_>, outline: &Outline, has_fills: bool) -> Vec<(String, Color)> {
+pub fn colored_words(input: &SceneInput<'_>, outline: &Outline, has_fills: bool) -> Vec<(String, Hue)> {
     let (recording, palette, sent) = (input.recording, Palette::of(input), input.world.serials());
-    let mut words: Vec<(String, Color)> = Vec::new();
+    let mut words: Vec<(String, Hue)> = Vec::new();
 
     // A reply has the color of its request, so the step's own message decides, or else the newest of its kind.
     let recent = (sent.saturating_sub(MAX_MESSAGES_READ)..sent).rev().filter_map(|serial| recording.message(serial));
@@ -27,7 +27,7 @@ pub fn colored_words(input: &SceneInput<'_>, outline: &Outline, has_fills: bool)
         let is_lie = row.forged && has_fills && input.viewpoint().is_none();
         let name = message_name(&**recording.algorithm(), row.kind);
         if words.iter().all(|(known, _)| known != name) {
-            words.push((name.to_owned(), if is_lie { Color::RED } else { palette.color(row) }));
+            words.push((name.to_owned(), if is_lie { Hue::Red } else { palette.color(row) }));
         }
     }
 
@@ -39,13 +39,13 @@ pub fn colored_words(input: &SceneInput<'_>, outline: &Outline, has_fills: bool)
         let fill =
             with_process_names(recording.process_names(), || reader.shown(process, input.world.true_time(), false));
         let Some(fill) = fill.and_then(|data| data.fill) else { continue };
-        let Some(color) = hue_of(&fill).map(Color::Hue) else { continue };
+        let Some(color) = hue_of(&fill) else { continue };
         match words.iter().position(|(known, _)| *known == fill.text) {
             None => words.push((fill.text, color)),
-            Some(index) if index >= message_count && words[index].1 != color => words[index].1 = Color::SLATE,
+            Some(index) if index >= message_count && words[index].1 != color => words[index].1 = Hue::Slate,
             Some(_) => {}
         }
     }
-    words.retain(|(word, color)| *color != Color::SLATE && word.chars().count() >= MIN_CHARS);
+    words.retain(|(word, color)| *color != Hue::Slate && word.chars().count() >= MIN_CHARS);
     words
 }

@@ -12,7 +12,6 @@ use super::table::cells::discs_width;
 use super::table::model::StateTable;
 use super::table::plan::TablePlan;
 use super::table::strips::{ItemForm, is_committed, tint_of};
-use crate::scene::draw::color::{Color, colored};
 use crate::scene::draw::display_list::{Dash, DisplayList, DrawItem, Fill, Glyph, HitShape, HitTarget, Stroke};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Path, Point, Rect, pt, zigzag};
@@ -25,7 +24,7 @@ use crate::sim::{PartItem, StateCell};
 #[derive(Clone, Debug, PartialEq)]
 pub enum Symbol {
     /// Arrows of one color, with the names of their messages.
-    Messages(Color, Vec<String>),
+    Messages(Hue, Vec<String>),
     Reply,
     Rejection,
     InFlight,
@@ -50,7 +49,7 @@ pub enum Symbol {
     OnDisk,
     /// A message in the Network picture.
     Capsule {
-        color: Color,
+        color: Hue,
         /// Which of the outlines of `draw_capsule` it has.
         shape: usize,
         is_dot: bool,
@@ -58,7 +57,7 @@ pub enum Symbol {
         name: String,
     },
     /// The arc of the timer with this name.
-    Timer(Color, String),
+    Timer(Hue, String),
     /// A tear in the network, with its meaning.
     Zigzag(&'static str),
     Line(Stroke, &'static str),
@@ -130,7 +129,7 @@ impl Symbol {
             Symbol::Messages(color, _) => Some(Arrow { color: *color, ..arrow }),
             Symbol::Pointer(_) => Some(arrow),
             Symbol::Reply => Some(Arrow { is_reply: true, ..arrow }),
-            Symbol::Rejection => Some(Arrow { color: Color::MAGENTA, is_reply: true, is_rejection: true, ..arrow }),
+            Symbol::Rejection => Some(Arrow { color: Hue::Magenta, is_reply: true, is_rejection: true, ..arrow }),
             Symbol::InFlight => {
                 Some(Arrow { tip: left + pt(0.55 * length, 0.0), ending: Ending::InFlight(arrow.tip), ..arrow })
             }
@@ -168,12 +167,12 @@ impl Symbol {
             Symbol::Capsule { color, shape, is_dot, is_hollow, .. } => {
                 let size = if *is_dot { pt(9.0, 9.0) } else { pt(18.0, 12.0) } * scale;
                 let area = Rect::centred(center, size.x, size.y);
-                let fill = Fill::Solid(if *is_hollow { Tone::Canvas } else { color.tone() });
-                colored(list, *color, |list| draw_capsule(list, area, *shape, fill, Stroke::new(color.tone(), 1.25)));
+                let fill = Fill::Solid(if *is_hollow { Tone::Canvas } else { Tone::Hue(*color) });
+                draw_capsule(list, area, *shape, fill, Stroke::new(Tone::Hue(*color), 1.25));
             }
             Symbol::Timer(color, _) => {
-                let stroke = Stroke::new(color.tone(), 2.5).round();
-                colored(list, *color, |list| list.arc(center, 5.5 * scale, 0.0, 0.75, stroke))
+                let stroke = Stroke::new(Tone::Hue(*color), 2.5).round();
+                list.arc(center, 5.5 * scale, 0.0, 0.75, stroke)
             }
             Symbol::Zigzag(_) => {
                 let points = zigzag(pt(center.x, area.y), pt(center.x, area.bottom()), 2.5 * scale, 4.0 * scale);

@@ -1,7 +1,7 @@
 //! View options: choices of the person that outlive the shown run.
 
 use crate::scene::input::time_scale::TimeAxis;
-use crate::session::events::timestamps::{set_stamp_kind, toggle_quiet_folding, unfold};
+use crate::session::events::timestamps::set_stamp_kind;
 use crate::session::message::{Input, Tool, ViewMessage};
 use crate::session::run::stage::Stage;
 use crate::session::run_page::drawer::charts::toggle_charts;
@@ -50,8 +50,6 @@ pub(in crate::session) fn update_view(stage: &mut Stage<'_>, message: ViewMessag
         ViewMessage::NextAxis => set_axis(stage, stage.view.looks.axis.next()),
         ViewMessage::SetTimestamps(stamp) => set_stamp_kind(stage, stamp),
         ViewMessage::NextTimestamps => set_stamp_kind(stage, stage.view.looks.stamp.next()),
-        ViewMessage::ToggleQuiet => toggle_quiet_folding(stage),
-        ViewMessage::Unfold(first) => unfold(stage, first),
         ViewMessage::Lane(message) => update_lanes(stage, message),
         ViewMessage::Turn => stage.view.looks.turned = Some(!stage.is_vertical()),
         ViewMessage::SetTheme(theme) => stage.view.looks.theme = theme,

@@ -41,11 +41,8 @@ impl Shown {
         input.counting = self.view.looks.counting;
         *input.time_scale_mut() = time_scale;
         input.arrangement = self.view.looks.arrangement.clone();
-        input.ghost = self.abandoned_future();
         input.eyes = self.lens.eyes.clone();
-        if let Some(incident) = incident {
-            incident.show_in(&mut input);
-        }
+        input.incident = incident;
         input
     }
 

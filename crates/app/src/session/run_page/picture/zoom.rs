@@ -467,24 +467,6 @@ mod tests {
         assert!((MIN_STEP_PX..1.02 * MIN_STEP_PX).contains(&lay_out_viewport(&session).per_step));
     }
 
-    /// Thousands of heartbeats are folded into the width of a few steps: the whole run is visible.
-    #[test]
-    fn a_folded_run_is_fitted_as_it_is_folded() {
-        let mut session = Session::landing();
-        session.record_to(3_000);
-        session.handle(ViewMessage::ToggleQuiet);
-        session.handle(DiagramMessage::Fit);
-        lay_out_viewport(&session);
-        let end = session.recording().last();
-        assert_eq!(session.visible_event_range(), (0, end));
-        session.handle(PlaybackMessage::Seek(2_000));
-        lay_out_viewport(&session);
-        assert_eq!(session.visible_event_range(), (0, end));
-        session.handle(ViewMessage::ToggleQuiet);
-        lay_out_viewport(&session);
-        assert_eq!(session.visible_event_range(), (0, end));
-    }
-
     /// A run that is too long for the picture shows whole marks at both edges, at any step of it.
     #[test]
     fn no_mark_is_cut_at_an_edge_when_a_run_opens() {

@@ -7,10 +7,9 @@ use orrery_core::internal::compact_sort;
 use super::events::clearance;
 use super::lanes::seams;
 use crate::model::{ProcessId, Time};
-use crate::scene::draw::color::{Color, colored};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, HitTarget, Stroke};
 use crate::scene::draw::path::{Path, Point, Rect, pt, segment_distance};
-use crate::scene::draw::theme::Tone;
+use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::conditions::conditions_at;
 use crate::scene::input::palette::Palette;
 use crate::scene::input::scene_input::{SceneInput, Selection};
@@ -78,7 +77,7 @@ pub struct Arrow {
     pub detour: Option<Point>,
     pub tip: Point,
     pub ending: Ending,
-    pub color: Color,
+    pub color: Hue,
     pub is_reply: bool,
     pub is_rejection: bool,
     pub relevance: Relevance,
@@ -174,7 +173,7 @@ pub fn lay_out(
         };
         let breaks_cut = options.cuts.iter().any(|cut| cut.kind == CutKind::Inconsistent && is_in_cut_only(&cut.last));
         let is_red = breaks_cut || row.forged && input.viewpoint().is_none();
-        let color = if is_red { Color::RED } else { palette.color(row) };
+        let color = if is_red { Hue::Red } else { palette.color(row) };
         let bend = (row.id.from == row.id.to)
             .then(|| from.lerp(tip, 0.5) - geometry.point(0.0, 0.3 * geometry.pitch.min(70.0)));
         let (is_reply, is_rejection) = (palette.is_reply(row), palette.is_rejection(row));
@@ -422,7 +421,7 @@ impl Arrow {
             detour: None,
             tip,
             ending,
-            color: Color::SLATE,
+            color: Hue::Slate,
             is_reply: false,
             is_rejection: false,
             relevance,
@@ -478,10 +477,6 @@ impl Arrow {
     }
 
     pub fn draw(&self, list: &mut DisplayList, scale: f32) {
-        colored(list, self.color, |list| self.draw_line_and_ending(list, scale));
-    }
-
-    fn draw_line_and_ending(&self, list: &mut DisplayList, scale: f32) {
         let (opacity, width) = match self.relevance {
             Relevance::Background => (0.22, 1.0),
             Relevance::Idle => (0.38, 1.1),
@@ -491,7 +486,7 @@ impl Arrow {
             Relevance::Landmark | Relevance::Related | Relevance::New => (1.0, 1.75),
             Relevance::Current => (1.0, 2.25),
         };
-        let tone = self.color.tone();
+        let tone = Tone::Hue(self.color);
         let direction = (self.tip - self.bend.or(self.detour).unwrap_or(self.from)).unit();
         let (stroke, back, side) =
             (Stroke::new(tone, width), self.tip - direction * (11.0 * scale), direction.perp() * (4.6 * scale));

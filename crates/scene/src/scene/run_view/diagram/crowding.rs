@@ -3,8 +3,8 @@
 use super::arrows::{Arrow, Ending, Relevance};
 use super::events::Mark;
 use crate::model::Set;
-use crate::scene::draw::color::Color;
 use crate::scene::draw::path::segment_distance;
+use crate::scene::draw::theme::Hue;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::run_view::geometry::Geometry;
 use crate::scene::run_view::options::{RunOptions, Screen};
@@ -63,7 +63,7 @@ fn fade_crowd(arrows: &mut [Arrow], input: &SceneInput<'_>, options: &RunOptions
         focus_on_actor(arrows, input, options, geometry);
     }
     if yields_to_landmarks(arrows, input, options) {
-        for arrow in arrows.iter_mut().filter(|arrow| arrow.ending == Ending::Head && arrow.color != Color::RED) {
+        for arrow in arrows.iter_mut().filter(|arrow| arrow.ending == Ending::Head && arrow.color != Hue::Red) {
             if arrow.relevance == Relevance::Old {
                 arrow.relevance = Relevance::Idle;
             }
@@ -116,7 +116,7 @@ fn fade_bystanders(arrows: &mut [Arrow], input: &SceneInput<'_>) -> Option<()> {
     };
     let current = recording.row(input.event).filter(|row| !row.kind.is_fault())?.message;
     let (counted, sender) = (round(current), recording.message(current).map(|row| row.id.from));
-    for arrow in arrows.iter_mut().filter(|arrow| arrow.relevance <= Relevance::Recent && arrow.color != Color::RED) {
+    for arrow in arrows.iter_mut().filter(|arrow| arrow.relevance <= Relevance::Recent && arrow.color != Hue::Red) {
         let id = recording.message(arrow.serial)?.id;
         let is_ordinary = match arrow.ending {
             // A message that hasn't reached the sender yet may explain a stale answer.
@@ -139,7 +139,7 @@ fn make_way_for_new(arrows: &mut [Arrow], input: &SceneInput<'_>, options: &RunO
     let is_waiting = |arrow: &Arrow| {
         matches!(arrow.ending, Ending::InFlight(_))
             && (Relevance::Old..=Relevance::Story).contains(&arrow.relevance)
-            && arrow.color != Color::RED
+            && arrow.color != Hue::Red
     };
     if arrows.iter().filter(|arrow| is_waiting(arrow)).count() < MIN_IN_THE_WAY {
         return None;
@@ -189,7 +189,7 @@ fn fade_other_operations(
 
 /// Whether a message is neither lost, forged, nor a rejection.
 fn is_uneventful(arrow: &Arrow) -> bool {
-    matches!(arrow.ending, Ending::Head | Ending::InFlight(_)) && arrow.color != Color::RED && !arrow.is_rejection
+    matches!(arrow.ending, Ending::Head | Ending::InFlight(_)) && arrow.color != Hue::Red && !arrow.is_rejection
 }
 
 /// Whether routine messages and labels would distract from a landmark that is in view.
@@ -225,7 +225,7 @@ fn focus_on_actor(
         let is_ordinary = |arrow: &Arrow| {
             let is_carried = matches!(arrow.ending, Ending::Head | Ending::InFlight(_))
                 || recording.message(arrow.serial).is_some_and(|row| row.fate == DeliveryStatus::ReceiverDown);
-            arrow.color != Color::RED && (is_thick || !arrow.is_rejection) && is_carried
+            arrow.color != Hue::Red && (is_thick || !arrow.is_rejection) && is_carried
         };
         for arrow in arrows.iter_mut().filter(|arrow| arrow.relevance <= Relevance::Story && is_ordinary(arrow)) {
             let row = recording.message(arrow.serial)?;

@@ -7,7 +7,6 @@ use super::crowding::is_busy;
 use super::lanes::seams;
 use super::story;
 use crate::model::IndicationKind;
-use crate::scene::draw::color::{Color, colored};
 use crate::scene::draw::display_list::{DisplayList, Fill, Glyph, HitTarget, Stroke};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::Point;
@@ -60,8 +59,6 @@ pub struct Mark {
     pub at: Point,
     shape: Shape,
     tone: Tone,
-    /// The color of its message, which it has unless its shape comes with a tone.
-    color: Color,
     /// Whether it lies on an arrow or a zigzag, which must not show through it.
     is_on_line: bool,
     /// Whether it is a minor step whose arrows have all faded.
@@ -135,8 +132,7 @@ pub fn lay_out(
         let message =
             recording.message(row.message).or_else(|| recording.message(row.first_sent).filter(|_| row.sent > 0));
         let (shape, tone) = shape_of(input, event, row);
-        let color = if tone.is_none() { message.map(|message| palette.color(message)) } else { None };
-        let tone = tone.or(color.map(Color::tone)).unwrap_or(Tone::Ink1);
+        let tone = tone.or_else(|| Some(Tone::Hue(palette.color(message?)))).unwrap_or(Tone::Ink1);
         // Among density bars, results stand beside the lane.
         let is_raised = geometry.axis.is_dense && matches!(shape, Shape::Glyph(GlyphKind::Star, _));
         let across = if is_raised { across - (0.36 * geometry.pitch).min(22.0 * scale) } else { across };
@@ -184,7 +180,6 @@ pub fn lay_out(
             at,
             shape,
             tone,
-            color: color.unwrap_or(Color::SLATE),
             is_landmark,
             is_faint,
             interest,
@@ -260,7 +255,7 @@ impl Mark {
             list.circle(self.at, GLYPH_RADIUS * scale, Some(Fill::Solid(Tone::Canvas)), None);
         }
         let opacity = if self.is_faint { FAINT_OPACITY } else { 1.0 };
-        colored(list, self.color, |list| list.faded(opacity, |list| self.draw_shape(list, scale, has_halo)));
+        list.faded(opacity, |list| self.draw_shape(list, scale, has_halo));
     }
 
     fn draw_shape(&self, list: &mut DisplayList, scale: f32, has_halo: bool) {

@@ -10,10 +10,9 @@ use super::crowding::{self, MAX_SPARSE_ARROWS, yields_to_landmarks};
 use super::events::{Interest, Mark};
 use super::label_places::{PLAIN_TEXT_SHARE, covering_cost};
 use super::placer::Placer;
-use crate::scene::draw::color::{Color, colored};
 use crate::scene::draw::display_list::{Anchor, DisplayList, Fill, HitShape, HitTarget, Stroke};
 use crate::scene::draw::path::{Path, Point, Rect, pt};
-use crate::scene::draw::theme::Tone;
+use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::run_view::geometry::Geometry;
 use crate::scene::run_view::options::RunOptions;
@@ -67,7 +66,7 @@ pub struct Label {
     pub text: TextBlock,
     pub frame: Frame,
     /// The color of a message's name and of its frame.
-    pub color: Color,
+    pub color: Hue,
     /// The middle of the arrow, or the event, at rest. The label moves with that point.
     pub anchor: Point,
     /// A box beside its arrow points at this share of the arrow's length.
@@ -106,10 +105,6 @@ impl Label {
     }
 
     pub fn draw(&self, list: &mut DisplayList, area: Rect, arrows: &[Arrow], plot: Rect) {
-        colored(list, self.color, |list| self.draw_frame_and_text(list, area, arrows, plot));
-    }
-
-    fn draw_frame_and_text(&self, list: &mut DisplayList, area: Rect, arrows: &[Arrow], plot: Rect) {
         if self.frame == Frame::Highlighted {
             list.rect(area.inflate(2.5), 7.0, Some(Fill::Solid(Tone::Selection)), None);
             let arrow = arrows.iter().find(|arrow| HitTarget::Message(arrow.serial) == self.target);
@@ -117,7 +112,7 @@ impl Label {
             if let Some(tip) = tip.filter(|tip| plot.distance(*tip) == 0.0) {
                 let base = callouts::nearest_point(area, tip);
                 let side = (tip - base).unit().perp() * POINTER_HALF_WIDTH;
-                let edge = Stroke::new(self.color.tone(), 1.0).round();
+                let edge = Stroke::new(Tone::Hue(self.color), 1.0).round();
                 list.path(
                     Path::polygon(&[base - side, tip, base + side]),
                     Some(Fill::Solid(Tone::Selection)),
@@ -132,7 +127,7 @@ impl Label {
                 self.text.draw_centered(list, area.centre());
             }
             Frame::Box | Frame::Highlighted => {
-                list.rect(area, 5.0, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(self.color.tone(), 1.25)));
+                list.rect(area, 5.0, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(Tone::Hue(self.color), 1.25)));
                 self.text.draw(list, pt(area.x, area.y) + BOX_PADDING, Anchor::Start);
             }
         }
@@ -226,7 +221,7 @@ impl<'a> Labeler<'a> {
             let receiver = self.input.recording.message(arrow.serial).map(|row| row.id.to);
             let limit = match arrow.relevance {
                 _ if is_crowded && self.is_of_landmark(arrow) => 0,
-                _ if !is_busy || is_in_flight(arrow) || arrow.color == Color::RED => usize::MAX,
+                _ if !is_busy || is_in_flight(arrow) || arrow.color == Hue::Red => usize::MAX,
                 relevance if relevance > Relevance::Idle && arrow.ending != Ending::Head => usize::MAX,
                 relevance if relevance < Relevance::Recent => MAX_TEXTS / 2,
                 _ if receiver == self.input.acting_process() => MAX_TEXTS_WITH_EVIDENCE,
@@ -396,7 +391,7 @@ impl<'a> Labeler<'a> {
             area,
             text,
             frame,
-            color: Color::SLATE,
+            color: Hue::Slate,
             anchor: mark.at,
             pointer: None,
         })

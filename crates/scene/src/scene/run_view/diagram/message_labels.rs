@@ -5,11 +5,10 @@ use super::callouts::nearest_point;
 use super::crowding;
 use super::labels::{BOX_PADDING, Frame, Label, Labeler, is_in_flight, middle};
 use super::message_text::{LabelPart, key_fields, landmark_tags, receiver_tag, short_tag};
-use crate::scene::draw::color::Color;
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::draw::path::Rect;
 use crate::scene::draw::text::FontWeight;
-use crate::scene::draw::theme::Tone;
+use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::run_view::rich_text::{Span, TextBlock};
 use crate::scene::words::generic::message_name;
 use crate::scene::words::narration::is_program;
@@ -114,8 +113,7 @@ impl<'a> Labeler<'a> {
         let arrow = arrows.iter().find(is_first).unwrap_or(arrow);
         let row = recording.message(arrow.serial)?;
         let name_of = |row: &MessageRow| message_name(&**recording.algorithm(), row.kind);
-        let name =
-            format!("{}{}", name_of(row), if arrow.color == Color::RED && row.forged { " (forged)" } else { "" });
+        let name = format!("{}{}", name_of(row), if arrow.color == Hue::Red && row.forged { " (forged)" } else { "" });
         let mut others = String::new();
         for (_, other) in sharing.iter().filter(|(serial, _)| *serial != arrow.serial) {
             others = others + " + " + name_of(other);
@@ -136,7 +134,7 @@ impl<'a> Labeler<'a> {
             None => {
                 let mut tags = if is_decisive { landmark_tags(&fields(arrow.serial)) } else { Vec::new() };
                 let shortest = tags.pop().or_else(|| tag(arrow.serial).filter(|_| others.is_empty()));
-                if self.is_busy() && arrow.relevance < Relevance::Related && arrow.color != Color::RED {
+                if self.is_busy() && arrow.relevance < Relevance::Related && arrow.color != Hue::Red {
                     tags.clear();
                 }
                 let tagged = |tag: &str| format!("{name} {tag}{others}");
@@ -177,7 +175,7 @@ impl<'a> Labeler<'a> {
         let mut texts: Vec<TextBlock> = forms.map(with_others).filter(|text| text.width() <= max_width).collect();
         if texts.is_empty() {
             texts.push(TextBlock::wrapped(
-                &[Span::new(name, self.geometry.sizes.heading(), arrow.color.text_tone())],
+                &[Span::new(name, self.geometry.sizes.heading(), Tone::TextHue(arrow.color))],
                 max_width,
             ));
         }
@@ -210,7 +208,7 @@ impl<'a> Labeler<'a> {
     fn texts(&self, name: &str, fields: &[LabelPart], arrow: &Arrow) -> Vec<TextBlock> {
         let sizes = self.geometry.sizes;
         let font = sizes.label().weight(if self.is_secondary(arrow) { FontWeight::Label } else { FontWeight::Strong });
-        let name = Span::new(format!("{name}  "), font, arrow.color.text_tone());
+        let name = Span::new(format!("{name}  "), font, Tone::TextHue(arrow.color));
         let mut spans: Vec<Span> = Vec::new();
         for (index, part) in fields.iter().enumerate() {
             spans.extend((index > 0).then(|| Span::new(" · ", sizes.label(), Tone::Ink1)));
@@ -242,7 +240,7 @@ impl<'a> Labeler<'a> {
 
     fn name_within(&self, arrow: &Arrow, name: &str, max_cost: f32, may_touch: bool) -> Option<Label> {
         let font = self.geometry.sizes.label().weight(FontWeight::Label);
-        let text = TextBlock::line([Span::new(name, font, arrow.color.text_tone())]);
+        let text = TextBlock::line([Span::new(name, font, Tone::TextHue(arrow.color))]);
         let best = |rivals: &[&Arrow]| {
             let is_clear = |(area, cost): &(Rect, f32)| {
                 *cost < max_cost && !rivals.iter().any(|rival| area.inflate(2.0).is_crossed(rival.from, rival.tip))

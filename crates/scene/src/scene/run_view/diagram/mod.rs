@@ -39,9 +39,9 @@ use super::legend::Symbol;
 use super::options::{RunOptions, Screen};
 use super::outline::Outline;
 use crate::model::{Role, RoleStyle};
-use crate::scene::draw::color::Color;
 use crate::scene::draw::display_list::{DisplayList, HitShape, HitTarget, ItemGroup};
 use crate::scene::draw::glyph::GlyphKind;
+use crate::scene::draw::theme::Hue;
 use crate::scene::input::conditions::worlds_at_changes;
 use crate::scene::input::palette::Palette;
 use crate::scene::input::scene_input::SceneInput;
@@ -226,14 +226,14 @@ fn describe(input: &SceneInput<'_>, arrow: &Arrow) -> String {
 
 fn symbols(input: &SceneInput<'_>, arrows: &[Arrow], of_events: impl Iterator<Item = Symbol>) -> Vec<Symbol> {
     let mut colors: Vec<(_, Vec<String>)> = Vec::new();
-    let is_named = |arrow: &&Arrow| !arrow.is_rejection || ![Color::MAGENTA, Color::RED].contains(&arrow.color);
+    let is_named = |arrow: &&Arrow| !arrow.is_rejection || ![Hue::Magenta, Hue::Red].contains(&arrow.color);
     let mut requests_first: Vec<&Arrow> = arrows.iter().filter(is_named).collect();
     compact_sort(&mut requests_first, |arrow| (arrow.is_reply, arrow.serial));
     for arrow in requests_first {
         let Some(row) = input.recording.message(arrow.serial) else { continue };
         let name = match arrow.color {
-            Color::RED if row.forged => "forged message",
-            Color::RED => "received inside the cut, but sent outside it",
+            Hue::Red if row.forged => "forged message",
+            Hue::Red => "received inside the cut, but sent outside it",
             _ => message_name(&**input.recording.algorithm(), row.kind),
         }
         .to_owned();

@@ -8,7 +8,6 @@ use super::labels::Beside;
 use super::layout::MAX_CAPTIONED;
 use crate::faults::Fault;
 use crate::model::{ProcessId, Value};
-use crate::scene::draw::color::{Color, colored};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, HitShape, HitTarget, Stroke};
 use crate::scene::draw::path::{Path, Point, Rect, pt, zigzag};
 use crate::scene::draw::theme::{Hue, Tone};
@@ -255,19 +254,11 @@ pub fn draw_arrowhead(list: &mut DisplayList, (path, share): (&FlightPath, f32),
     list.fill_path(Path::polygon(&[back - side, tip, back + side]), Fill::Solid(tone));
 }
 
-/// Draws an arrow along these points in a message's color. Its head is at the end of `way`.
-pub(super) fn draw_arrow(
-    list: &mut DisplayList,
-    line: Vec<Point>,
-    stroke: Stroke,
-    head: (&FlightPath, f32),
-    color: Color,
-) {
+/// Draws an arrow along these points. Its head is at the end of `way`.
+pub(super) fn draw_arrow(list: &mut DisplayList, line: Vec<Point>, stroke: Stroke, head: (&FlightPath, f32)) {
     let (way, length) = head;
-    colored(list, color, |list| {
-        list.polyline(line, stroke);
-        draw_arrowhead(list, (way, 1.0), stroke.tone, length);
-    });
+    list.polyline(line, stroke);
+    draw_arrowhead(list, (way, 1.0), stroke.tone, length);
 }
 
 /// Draws a tapering trail behind a message. Three layers on top of each other make it fade toward its end.
@@ -275,12 +266,12 @@ pub(super) fn draw_trail(
     list: &mut DisplayList,
     (way, progress): (&FlightPath, f32),
     (width, length): (f32, f32),
-    color: Color,
+    color: Hue,
 ) {
     let share = (length / way.from.distance(way.to).max(1.0)).min(progress);
     let (head, side) = (way.at(progress), way.direction(progress).unit().perp() * width);
     for reach in [1.0, 0.7, 0.45].into_iter().filter(|_| share > 0.0 && way.from != way.to) {
         let trail = Path::polygon(&[way.at(progress - share * reach), head + side, head - side]);
-        colored(list, color, |list| list.faded(0.16, |list| list.fill_path(trail, Fill::Solid(color.tone()))));
+        list.faded(0.16, |list| list.fill_path(trail, Fill::Solid(Tone::Hue(color))));
     }
 }

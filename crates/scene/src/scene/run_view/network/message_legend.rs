@@ -3,7 +3,6 @@
 use super::Network;
 use super::flights::{Flight, Stage};
 use super::messages::is_arrow;
-use crate::scene::draw::color::Color;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::run_view::legend::Symbol;
@@ -29,7 +28,7 @@ impl Network<'_> {
         }
         // Replies share one entry, except for a rejection with a color of its own.
         let has_entry = |row: &&&MessageRow| {
-            !self.palette.is_reply(row) || self.palette.is_rejection(row) && self.palette.color(row) != Color::MAGENTA
+            !self.palette.is_reply(row) || self.palette.is_rejection(row) && self.palette.color(row) != Hue::Magenta
         };
         for row in kinds.iter().filter(has_entry).copied().collect::<Vec<_>>() {
             let is_heartbeat = self.palette.is_heartbeat(row);
@@ -49,7 +48,7 @@ impl Network<'_> {
         }
         if kinds.iter().any(|row| self.palette.is_reply(row)) && !self.layout.is_crowd {
             let name = "reply".to_owned();
-            self.explain(Symbol::Capsule { color: Color::SLATE, shape: 0, is_dot: false, is_hollow: true, name });
+            self.explain(Symbol::Capsule { color: Hue::Slate, shape: 0, is_dot: false, is_hollow: true, name });
         }
         if self.options.clock.is_none() && flights.iter().any(|flight| matches!(flight.stage, Stage::Lost(_))) {
             self.explain(Symbol::Event(GlyphKind::Lost, Tone::Hue(Hue::Red), "lost"));

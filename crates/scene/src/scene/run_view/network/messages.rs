@@ -6,7 +6,6 @@ use super::flights::{Flight, Stage};
 use super::labels::Beside;
 use super::links::{draw_arrow, draw_trail};
 use crate::faults::Fault;
-use crate::scene::draw::color::{Color, colored};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke, Text};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Point, Rect, pt};
@@ -61,8 +60,8 @@ struct Placed {
 }
 
 impl Network<'_> {
-    pub(super) fn color(&self, row: &MessageRow) -> Color {
-        if row.forged && self.input.viewpoint().is_none() { Color::RED } else { self.palette.color(row) }
+    pub(super) fn color(&self, row: &MessageRow) -> Hue {
+        if row.forged && self.input.viewpoint().is_none() { Hue::Red } else { self.palette.color(row) }
     }
 
     pub(super) fn is_too_fast(&self) -> bool {
@@ -157,14 +156,14 @@ impl Network<'_> {
         for flight in flights {
             let row = &flight.row;
             let color = self.color(row);
-            let tone = color.tone();
+            let tone = Tone::Hue(color);
             let link = || layout.link(row.id.from, row.id.to).inset(layout.outer_radius());
             if is_too_fast {
                 let ends = (row.id.from, row.id.to);
                 if glowing.iter().filter(|known| **known == ends).count() < MAX_GLOW_LAYERS {
                     glowing.push(ends);
                     let glow = Stroke::new(tone, 5.0 * scale);
-                    colored(list, color, |list| list.faded(0.12, |list| list.polyline(link().line(0.0, 1.0), glow)));
+                    list.faded(0.12, |list| list.polyline(link().line(0.0, 1.0), glow));
                 }
                 continue;
             }
@@ -186,10 +185,10 @@ impl Network<'_> {
                     // Only its middle selects the message, so that the link under it can still be clicked.
                     list.hit(HitShape::Rect(Rect::centred(way.at(0.5), 28.0, 28.0)), target, sentence);
                     let stroke = Stroke::new(tone, if self.is_pointed_at(target) { 4.0 } else { 2.0 });
-                    draw_arrow(list, line, stroke, (&way, 14.0 * self.sizes.scale), color);
+                    draw_arrow(list, line, stroke, (&way, 14.0 * self.sizes.scale));
                 } else if is_followed {
                     let stroke = Stroke::new(tone, 1.5).dash(Dash::Gaps);
-                    draw_arrow(list, line, stroke, (&way, 12.0 * self.sizes.scale), color);
+                    draw_arrow(list, line, stroke, (&way, 12.0 * self.sizes.scale));
                     let along = way.direction(1.0).unit() * self.sizes.scale;
                     let (head, side) = (way.to - along * 8.0, along.perp() * 20.0);
                     self.labels.avoid_strongly(&[head - side, head + side]);
@@ -202,7 +201,7 @@ impl Network<'_> {
             {
                 let (radius, stroke) = (layout.outer_radius() + 18.0 * scale * age, Stroke::new(tone, 3.0 * scale));
                 let ripple = |list: &mut DisplayList| list.circle(layout.place(row.id.to), radius, None, Some(stroke));
-                colored(list, color, |list| list.faded(0.55 * (1.0 - age), ripple));
+                list.faded(0.55 * (1.0 - age), ripple);
             }
         }
     }
@@ -378,17 +377,17 @@ impl Network<'_> {
                 // An arrow that reaches into a disc would look like an arrival, and one in a label would spoil it.
                 if !self.is_followed(&flight) && self.labels.is_free(&Rect::centred(arrow.to, 1.0, 1.0), 0.0) {
                     let line = vec![arrow.from, arrow.at(0.85)];
-                    draw_arrow(list, line, Stroke::new(color.tone(), 1.25), (&arrow, 8.0 * scale), color);
+                    draw_arrow(list, line, Stroke::new(Tone::Hue(color), 1.25), (&arrow, 8.0 * scale));
                     self.labels.block(Rect::centred(arrow.at(0.8), 12.0 * scale, 12.0 * scale));
                 }
             } else if self.is_just_sent(&flight.row) && self.needs_label(&flight) && way.from != way.to {
                 // A crowd has no links, so only this line shows who sent the message to whom.
                 let way = self.way(&flight.row, Point::default());
                 let traveled = way.line(0.0, flight.progress);
-                colored(list, color, |list| list.polyline(traveled, Stroke::new(color.tone(), 2.0)));
+                list.polyline(traveled, Stroke::new(Tone::Hue(color), 2.0));
                 if flight.stage == Stage::Moving {
-                    let stroke = Stroke::new(color.tone(), 1.0).dash(Dash::Gaps);
-                    draw_arrow(list, way.line(flight.progress, 1.0), stroke, (&way, 10.0 * self.sizes.scale), color);
+                    let stroke = Stroke::new(Tone::Hue(color), 1.0).dash(Dash::Gaps);
+                    draw_arrow(list, way.line(flight.progress, 1.0), stroke, (&way, 10.0 * self.sizes.scale));
                 }
             } else if !matches!(flight.stage, Stage::Arrived(_)) {
                 let length = 0.5 * area.w + trail_length * width;
@@ -404,10 +403,10 @@ impl Network<'_> {
         for (flight, area, ..) in marks.iter().filter(|mark| mark.2.is_none()) {
             let dot = Rect::centred(area.centre(), 10.0 * scale, 10.0 * scale);
             let draw = |list: &mut DisplayList| self.draw_mark(list, flight, dot, None);
-            colored(list, self.color(&flight.row), |list| list.faded(self.opacity_of(flight, false), draw));
+            list.faded(self.opacity_of(flight, false), draw);
         }
         for (flight, area, text, _) in marks.iter().rev().filter(|mark| mark.2.is_some()) {
-            colored(list, self.color(&flight.row), |list| self.draw_mark(list, flight, *area, text.as_deref()));
+            self.draw_mark(list, flight, *area, text.as_deref());
         }
         for (flight, area, text, right) in marks.iter().filter(|mark| mark.2.is_some() || self.needs_label(&mark.0)) {
             let name = message_name(&**self.input.recording.algorithm(), flight.row.kind);
@@ -422,7 +421,7 @@ impl Network<'_> {
                 (lacks_name && (is_first || text.is_none()) && !has_legend_only).then_some(name),
                 text.as_deref().unwrap_or_default(),
             );
-            labels.extend(self.is_whole.then_some((label, *area, *right, self.color(&flight.row))));
+            labels.extend(self.is_whole.then_some((label, *area, *right)));
         }
         if let Some(flight) = flights.iter().find(|flight| is_arrow(flight)) {
             // If it's passed on unchanged, a second label would look like a second token.
@@ -431,13 +430,13 @@ impl Network<'_> {
                 (it.row.kind, it.row.sign) == (flight.row.kind, flight.row.sign) && fields(it) == fields(flight)
             };
             if !marks.iter().any(|(it, _, text, _)| text.is_some() && self.is_just_sent(&it.row) && is_same(it)) {
-                colored(list, self.color(&flight.row), |list| self.label_arrow(list, flight));
+                self.label_arrow(list, flight);
             }
         }
-        for (label, area, right, color) in &labels {
+        for (label, area, right) in &labels {
             let clearance = pt(0.5 * area.w + 6.0, 0.5 * area.h + 4.0);
             let beside = Beside { center: area.centre(), clearance, toward: *right, may_cross: true };
-            colored(list, *color, |list| self.labels.draw(list, label, beside));
+            self.labels.draw(list, label, beside);
         }
     }
 
@@ -448,10 +447,10 @@ impl Network<'_> {
         let name = format!("{} {verdict}", message_name(&**algorithm, row.kind));
         let (label, way) = (self.message_label(flight, Some(name.trim_end()), verdict), self.current_way(row));
         // The name alone on its arrow is clearer than the whole label next to another message.
-        let short = TextBlock::line([Span::new(name.trim_end(), self.sizes.heading(), self.color(row).text_tone())]);
+        let short = TextBlock::line([Span::new(name.trim_end(), self.sizes.heading(), Tone::TextHue(self.color(row)))]);
         for text in [&label, &short] {
             if let Some(area) = self.labels.place_on(&way, pt(text.width() + 12.0, text.height() + 6.0)) {
-                let edge = Stroke::new(self.color(row).tone(), 1.25);
+                let edge = Stroke::new(Tone::Hue(self.color(row)), 1.25);
                 list.rect(area, 5.0, Some(Fill::Solid(Tone::Canvas)), Some(edge));
                 text.draw_centered(list, area.centre());
                 return self.labels.block(area.inflate(2.0));
@@ -475,7 +474,7 @@ impl Network<'_> {
     /// capsule lacks.
     fn message_label(&self, flight: &Flight, name: Option<&str>, on_capsule: &str) -> TextBlock {
         let sizes = self.sizes;
-        let tone = self.color(&flight.row).text_tone();
+        let tone = Tone::TextHue(self.color(&flight.row));
         let name = TextBlock::line(name.map(|name| Span::new(name, sizes.heading(), tone)));
         if !self.is_singled_out(flight) || !self.is_whole {
             return name;
@@ -493,7 +492,7 @@ impl Network<'_> {
     /// Draws a capsule with this text, or else a dot. A reply is hollow.
     fn draw_mark(&self, list: &mut DisplayList, flight: &Flight, area: Rect, text: Option<&str>) {
         let (row, at, target) = (&flight.row, area.centre(), HitTarget::Message(flight.serial));
-        let hue = self.color(row).hue();
+        let hue = self.color(row);
         let is_hollow = self.palette.is_reply(row);
         let font = self.sizes.heading();
         if self.is_pointed_at(target) {

@@ -9,7 +9,6 @@ use super::parts::cast::MAX_CARDS;
 use super::parts::look::{hue_of, ink_of};
 use crate::faults::Fault;
 use crate::model::ProcessId;
-use crate::scene::draw::color::{Color, colored};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Point, pt};
@@ -148,16 +147,16 @@ impl Network<'_> {
         let fired =
             rows.find(|row| row.kind == EventKind::Fire && row.sent > 0 && algorithm.timer_name(row.timer) == name);
         let sent = fired.and_then(|row| recording.message(row.first_sent));
-        let color = sent.map_or(Color::Hue(Hue::Blue), |row| self.palette.color(row));
+        let color = sent.map_or(Hue::Blue, |row| self.palette.color(row));
         let left = timer.due.since(self.now()) as f32 / timer.due.since(timer.set).max(1) as f32;
         let (radius, width) = (self.layout.outer_radius(), (0.14 * self.layout.radius).min(4.0));
         // In a still picture, a minor timer must not compete with the messages.
         let is_minor = !is_in_table && self.options.clock.is_none();
-        let (color, width) = if is_minor { (Color::SLATE, 0.35 * width) } else { (color, width) };
+        let (color, width) = if is_minor { (Hue::Slate, 0.35 * width) } else { (color, width) };
         list.circle(at, radius, None, Some(Stroke::new(Tone::Raised, width)));
         if left > 0.0 {
-            let stroke = Stroke::new(color.tone(), width).round();
-            colored(list, color, |list| list.arc(at, radius, 0.0, left.min(0.999), stroke));
+            let stroke = Stroke::new(Tone::Hue(color), width).round();
+            list.arc(at, radius, 0.0, left.min(0.999), stroke);
         }
         let symbol = Symbol::Timer(color, timer_label(name));
         // Minor timers look the same, so they share one entry.

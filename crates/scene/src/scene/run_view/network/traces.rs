@@ -7,7 +7,6 @@ use super::Network;
 use super::flight_path::FlightPath;
 use super::links::draw_arrow;
 use crate::model::{MessageId, ProcessId};
-use crate::scene::draw::color::colored;
 use crate::scene::draw::display_list::{DisplayList, Fill, Stroke};
 use crate::scene::draw::path::{Point, Rect};
 use crate::scene::draw::theme::Tone;
@@ -256,9 +255,9 @@ impl Network<'_> {
         for Trace { message: Candidate { row, opacity, .. }, way } in traces.iter().rev() {
             let is_lie = row.forged && self.input.viewpoint().is_none();
             let color = self.color(row);
-            let stroke = Stroke::new(color.tone(), 2.0 * scale).round();
+            let stroke = Stroke::new(Tone::Hue(color), 2.0 * scale).round();
             let line = if is_lie { zigzag_along(way) } else { way.line(0.0, 1.0) };
-            list.faded(opacity * calmness, |list| draw_arrow(list, line, stroke, (way, 10.0 * scale), color));
+            list.faded(opacity * calmness, |list| draw_arrow(list, line, stroke, (way, 10.0 * scale)));
             if self.options.clock.is_none() {
                 let line = way.line(0.0, 1.0);
                 line.windows(2).for_each(|piece| self.labels.avoid(piece[0], piece[1]));
@@ -288,12 +287,12 @@ impl Network<'_> {
                 |text: &String| labeled.iter().any(|(said, sent)| said == text && (!is_key || *sent == row.sent));
             let Some(text) = self.short_text(serial, &row).filter(|text| !is_said(text)) else { continue };
             let color = self.color(&trace.message.row);
-            let label = TextBlock::line([Span::new(&text, self.sizes.heading(), color.text_tone())]);
+            let label = TextBlock::line([Span::new(&text, self.sizes.heading(), Tone::TextHue(color))]);
             let area_at = |share: f32| Rect::centred(trace.way.at(share), label.width() + 6.0, label.height());
             let is_free = |area: &Rect| self.labels.is_free(area, 0.0) && area.distance(trace.way.to) > 12.0;
             if let Some(area) = [0.5, 0.34, 0.66].map(area_at).into_iter().find(is_free) {
                 list.faded(0.9, |list| list.rect(area, 5.0, Some(Fill::Solid(Tone::Canvas)), None));
-                colored(list, color, |list| label.draw_centered(list, area.centre()));
+                label.draw_centered(list, area.centre());
                 self.labels.block(area.inflate(2.0));
                 labeled.push((text, row.sent));
             }

@@ -6,7 +6,6 @@ use std::rc::Rc;
 
 use super::ruler::Ruler;
 use crate::model::{IndicationKind, ProcessId, RoleStyle, Set};
-use crate::scene::draw::color::{Color, colored};
 use crate::scene::draw::display_list::{DisplayList, Fill, Stroke};
 use crate::scene::draw::path::zigzag;
 use crate::scene::draw::theme::{Hue, Tone};
@@ -122,7 +121,7 @@ pub(super) fn draw(
             let (start, height) = (ruler.along(*edge), full_height * (events.len() as f32 / most as f32).sqrt());
             let bar = geometry.band((start, start + (BAR_PITCH - 1.0) * scale), across, height.max(5.0));
             match bar_color(recording, palette, events) {
-                Some(color) => colored(list, color, |list| list.fill_rect(bar, Fill::Solid(color.tone()))),
+                Some(color) => list.fill_rect(bar, Fill::Solid(Tone::Hue(color))),
                 None => list.fill_rect(bar, Fill::Solid(Tone::Hairline)),
             }
             if roles.last().is_some_and(|(_, role)| *role != role_at(*last)) {
@@ -144,7 +143,7 @@ pub(super) fn draw(
 }
 
 /// The color of the first message that isn't routine.
-fn bar_color(recording: &Recording, palette: &Palette<'_>, events: &[u32]) -> Option<Color> {
+fn bar_color(recording: &Recording, palette: &Palette<'_>, events: &[u32]) -> Option<Hue> {
     let messages = sample(events, COLOR_SAMPLES).filter_map(|event| recording.message(recording.row(event)?.message));
     messages.filter(|row| !palette.is_heartbeat(row)).map(|row| palette.color(row)).next()
 }

@@ -3,7 +3,6 @@
 use super::density::{boundaries, sample, symbol_class, within};
 use super::ruler::Ruler;
 use crate::model::{IndicationKind, Set};
-use crate::scene::draw::color::{Color, colored};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, ItemGroup, Stroke};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Rect, pt};
@@ -95,11 +94,11 @@ impl OtherFork<'_> {
                     continue;
                 }
                 let message = arriving(recording, event, row).filter(|_| !is_dense);
-                let color = message.map_or(Color::SLATE, |message| palette.color(message));
-                let tone = if message.is_some() { color.tone() } else { Tone::Ink1 };
+                let color = message.map_or(Hue::Slate, |message| palette.color(message));
+                let tone = if message.is_some() { Tone::Hue(color) } else { Tone::Ink1 };
                 if let Some(from) = message.and_then(|message| point(message.sent)) {
                     let hidden = (geometry.start() - geometry.along(from)) / (geometry.along(at - from)).max(1.0);
-                    colored(list, color, |list| list.line(from.lerp(at, hidden.clamp(0.0, 1.0)), at, dotted(tone)));
+                    list.line(from.lerp(at, hidden.clamp(0.0, 1.0)), at, dotted(tone));
                 }
                 // Beside the lane, it can't hide an event of the shown fork.
                 let at = at + geometry.point(0.0, if row.mark.is_some() || is_dense { 15.0 * scale } else { 0.0 });
@@ -113,9 +112,7 @@ impl OtherFork<'_> {
                         list.glyph(Glyph::new(GlyphKind::Star, at, Tone::Canvas).size(16.0 * scale))
                     }
                     Some(kind) => list.glyph(Glyph::new(kind, at, Tone::Ink1).size(16.0 * scale)),
-                    None => {
-                        colored(list, color, |list| list.circle(at, 5.5 * scale, None, Some(Stroke::new(tone, 1.25))))
-                    }
+                    None => list.circle(at, 5.5 * scale, None, Some(Stroke::new(tone, 1.25))),
                 }
                 placer.block_circle(at, 5.5 * scale);
                 list.hit(HitShape::Circle(at, 6.0), HitTarget::Other(event), self.describe(event));

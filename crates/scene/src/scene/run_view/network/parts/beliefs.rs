@@ -7,7 +7,6 @@ use super::cells::{draw_cell, width_of};
 use super::look::{hue_of, with_hue};
 use super::words::is_wrong;
 use crate::model::ProcessId;
-use crate::scene::draw::color::Color;
 use crate::scene::draw::display_list::{Dash, DisplayList, Stroke};
 use crate::scene::draw::path::{Rect, pt};
 use crate::scene::draw::theme::{Hue, Tone};
@@ -107,7 +106,7 @@ impl Network<'_> {
                 },
             }
         }
-        untagged.into_iter().for_each(|(hue, texts)| self.explain(Symbol::Messages(Color::Hue(hue), texts)));
+        untagged.into_iter().for_each(|(hue, texts)| self.explain(Symbol::Messages(hue, texts)));
     }
 
     /// Whether an arrow joins these two processes, in either direction.
