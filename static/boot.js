@@ -51,7 +51,7 @@
     } catch (error) {
       console.error(error);
       globalThis.orreryRescue?.hear(error);
-      throw new Error(`Orrery could not start: ${await reason(error, script, globalThis.orreryXz?.publishedName(wasm) ?? wasm)}`);
+      throw new Error(`Orrery could not start: ${await reason(error, script, globalThis.orreryXz?.publishedName(wasm) ?? wasm)}`, { cause: error });
     }
   }
 
