@@ -222,7 +222,7 @@ fn results(shown: &Shown, check: &CheckJob, dispatch: &Callback<Input>) -> Html 
 
 /// The verdict of a plain check that found nothing, with an offer to keep going while its run is still open.
 fn conclusion(shown: &Shown, check: &CheckJob, news: &PlainNews, dispatch: &Callback<Input>) -> Html {
-    let is_undecided = news.undecided.iter().any(Option::is_some);
+    let is_undecided = check.verdicts().any(|verdict| verdict.undecided.is_some());
     let verdict = describe_no_violation(check.news.millis as f64 / 1000.0, check.news.states, is_undecided);
     let dispatch = dispatch.clone();
     let keep_going = move |_| {
