@@ -6,36 +6,45 @@ use std::rc::Rc;
 use orrery::catalog::{self, CatalogEntry};
 use orrery::faults::{ByzantineStrategy, Fault};
 use orrery::links::DelayDistribution;
-use orrery::model::{Digest, ProcessId, digest_of};
+use orrery::model::{ProcessId, digest_of};
 use orrery::sim::{Action, Cause, Plan, Step, World};
 
-/// Each algorithm, how many of its variants and kinds of request are used, and the digest of all outcomes. The digests
+use crate::support::event_hash::EventHash;
+
+/// Each algorithm, how many of its variants and kinds of request are used, and the hash of all outcomes. The hashes
 /// come from handlers and properties that read the whole history every time.
-const PLAIN_OUTCOMES: &[(&str, usize, u64, u64)] = &[
-    ("calvin", 3, 3, 0xc5a3e58015d2f7eb),
-    ("causal-broadcast", 3, 1, 0x827c2902203cf497),
-    ("chain-replication", 3, 2, 0xc2f1ae31b2596533),
-    ("crdt-counters", 5, 3, 0x418a54237b802198),
-    ("crdt-or-set", 3, 2, 0x26109bedf1e17a8b),
-    ("crdt-rga", 3, 2, 0x2ec0f61ad4f4e0fc),
-    ("dynamo-quorum", 4, 3, 0xe81144e321ad52ab),
-    ("epaxos", 4, 2, 0xd586e75028b5fea2),
-    ("hotstuff", 3, 1, 0xa81726f039e22f5b),
-    ("isis-total-order", 2, 1, 0xf0bbef24c117bb74),
-    ("lamport-clock", 3, 7, 0xb46ec96a0e1a1a33),
-    ("lease-lock", 5, 1, 0xc43fdfe4e06e9799),
-    ("multi-paxos", 4, 2, 0xeace29e53c39dcc0),
-    ("primary-backup", 4, 2, 0x72a360aa1d4d473a),
-    ("ramp-fast", 3, 5, 0xc06938b174f54302),
-    ("rumor-mongering", 3, 2, 0x9b0fd23b1add65dd),
-    ("total-order-sequencer", 3, 1, 0xafa70fd3593c2410),
-    ("viewstamped-replication", 4, 2, 0x6e84c7d7412daf22),
-    ("work-queue", 4, 1, 0xddc3ffed513171e8),
-    ("zab", 3, 2, 0x2b104cc3f2f262f4),
+const PLAIN_OUTCOMES: &[(&str, usize, u64, &str)] = &[
+    ("calvin", 3, 3, "9988192c8edf9afb"),
+    ("causal-broadcast", 3, 1, "d00a49d91e53ea02"),
+    ("chain-replication", 3, 2, "216980c5efcbd645"),
+    ("crdt-counters", 5, 3, "355ac58be9fd822a"),
+    ("crdt-or-set", 3, 2, "640509449d6f37ec"),
+    ("crdt-rga", 3, 2, "75cbd4eff18f8485"),
+    ("dynamo-quorum", 4, 3, "0b960897f4ea3fcd"),
+    ("epaxos", 4, 2, "3a564eb673d63644"),
+    ("hotstuff", 3, 1, "b9bb50fbb5f4851e"),
+    ("isis-total-order", 2, 1, "a9db61f8725353d5"),
+    ("lamport-clock", 3, 7, "c3fcb8d53fab5d99"),
+    ("lease-lock", 5, 1, "c9a9895dd3ab0d58"),
+    ("multi-paxos", 4, 2, "2bec14864eadd410"),
+    ("primary-backup", 4, 2, "b997b606b791e96f"),
+    ("ramp-fast", 3, 5, "7295f0dbcadfb092"),
+    ("rumor-mongering", 3, 2, "e56d834b6f956696"),
+    ("total-order-sequencer", 3, 1, "0bd2f8d07988718f"),
+    ("viewstamped-replication", 4, 2, "e897117cf93a6e8b"),
+    ("work-queue", 4, 1, "b6266f0bb66e71da"),
+    ("zab", 3, 2, "e571274b0b84bc7f"),
 ];
 
-/// A run with random requests. From one seed to the next, it gets more kinds of faults.
-fn disturbed_run(entry: &CatalogEntry, plan: Plan, variant: Option<&str>, offers: u64, seed: u64) -> World {
+/// A run with random requests. From one seed to the next, it gets more kinds of faults. Its events go into `hash`.
+fn disturbed_run(
+    entry: &CatalogEntry,
+    plan: Plan,
+    variant: Option<&str>,
+    offers: u64,
+    seed: u64,
+    hash: &mut EventHash,
+) -> World {
     let level = seed % 6;
     let mut plan = variant.into_iter().fold(plan.seed(seed), Plan::variant);
     plan.set_rules_version(5);
@@ -64,32 +73,42 @@ fn disturbed_run(entry: &CatalogEntry, plan: Plan, variant: Option<&str>, offers
             20..40 => Action::Fault(Fault::Recover { process }),
             40..70 => Action::Request { process, offer, argument },
             _ => {
-                world.advance(&mut step);
+                if world.advance(&mut step) {
+                    hash.event(&**world.algorithm(), &step);
+                }
                 continue;
             }
         };
-        _ = world.apply(&action, Cause::User, &mut step);
+        if world.apply(&action, Cause::User, &mut step).is_ok() {
+            hash.event(&**world.algorithm(), &step);
+        }
     }
     world
 }
 
-fn outcomes(entry: &CatalogEntry, variants: usize, offers: u64) -> u64 {
-    let mut digest = Digest::new();
+fn outcomes(entry: &CatalogEntry, variants: usize, offers: u64) -> String {
+    let mut hash = EventHash::default();
     for variant in entry.card.variants[..variants].iter().map(|variant| Some(variant.id)).chain([None]) {
         for seed in 0..6 {
-            let world = disturbed_run(entry, Plan::new(entry.card), variant, offers, seed);
-            let violations: Vec<_> = world.violations().iter().map(|found| (found.property, found.event)).collect();
-            digest.mix(digest_of(&(world.digest(), violations)));
+            let world = disturbed_run(entry, Plan::new(entry.card), variant, offers, seed, &mut hash);
+            hash.verdicts(&world);
+            let variables = ProcessId::all(world.plan().processes).flat_map(|process| world.variables(process));
+            variables.for_each(|variable| hash.value(&variable.value));
         }
     }
-    digest.value()
+    hash.text()
 }
 
 #[test]
 fn an_index_changes_no_run_and_finds_each_violation_at_the_same_event() {
+    let mut changed = Vec::new();
     for &(id, variants, offers, expected) in PLAIN_OUTCOMES {
-        assert_eq!(outcomes(catalog::find(id).unwrap(), variants, offers), expected, "{id}");
+        let found = outcomes(catalog::find(id).unwrap(), variants, offers);
+        if found != expected {
+            changed.push(format!("{id}: {found} instead of {expected}"));
+        }
     }
+    assert!(changed.is_empty(), "{}", changed.join("\n"));
 }
 
 #[test]
@@ -102,8 +121,8 @@ fn a_shorter_encoding_changes_no_result_and_no_verdict() {
         for variant in variants.map(Some).chain([None]) {
             for seed in 0..seeds {
                 let [long, short] = [0, 1].map(|value| {
-                    let world =
-                        disturbed_run(entry, Plan::new(entry.card).set(parameter, value), variant, offers, seed);
+                    let plan = Plan::new(entry.card).set(parameter, value);
+                    let world = disturbed_run(entry, plan, variant, offers, seed, &mut EventHash::default());
                     let variables = ProcessId::all(world.plan().processes).flat_map(|process| world.variables(process));
                     let results: Vec<_> = variables.filter(|it| it.name == result).map(|it| it.value).collect();
                     assert!(!results.is_empty());

@@ -2,17 +2,29 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { open, start } from "./harness.mjs";
+import { TOP, command, jsonLines, open, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
 after(() => site?.close());
 
-/** The runs of a list that the native tests have just checked: algorithm, scenario, number of events, digest of the last world. */
-function kept(name) {
+/** The first words of each line of a list that the native tests keep. */
+function listed(name, count) {
   const lines = readFileSync(new URL(`../golden/${name}`, import.meta.url), "utf8").split("\n");
-  return lines.filter((line) => line && !line.startsWith("#")).map((line) => line.split(" ").slice(0, 4).join(" "));
+  return lines.filter((line) => line && !line.startsWith("#")).map((line) => line.split(" ").slice(0, count));
+}
+
+/** The digest that this build's command gives a run. Digests can differ between builds, so none is stored. */
+const nativeDigest = (native, words, events) => jsonLines(native("run", ...words, "--events", events, "--json", "--summary")).pop().summary.digest;
+
+/** The scenarios of a list as they end outside: algorithm, scenario, number of events, digest of the last world. */
+function endedOutside(name) {
+  const native = command();
+  return listed(name, 3).map(([algorithm, scenario, events]) =>
+    [algorithm, scenario, events, nativeDigest(native, [algorithm, "--scenario", scenario], events)].join(" "),
+  );
 }
 
 /** The same runs in the page, in one go: it is drawn once, after the last of them. */
@@ -31,7 +43,7 @@ function ended(page, runs, { record = false } = {}) {
 }
 
 test("every shipped scenario ends alike in the browser and outside", async () => {
-  const runs = kept("digests.txt");
+  const runs = endedOutside("scenario-events.txt");
   assert.ok(runs.length > 400, `${runs.length} scenarios`);
   const { page, context, faults } = await open(site);
   const found = await ended(page, runs);
@@ -41,7 +53,7 @@ test("every shipped scenario ends alike in the browser and outside", async () =>
 });
 
 test("long runs end alike, too", async () => {
-  const runs = kept("long-digests.txt");
+  const runs = endedOutside("long-events.txt");
   const { page, context, faults } = await open(site);
   assert.deepEqual(await ended(page, runs, { record: true }), runs);
   assert.deepEqual(await faults(), []);
@@ -49,12 +61,11 @@ test("long runs end alike, too", async () => {
 });
 
 test("programs end alike, too", async () => {
-  const runs = kept("program-digests.txt");
-  assert.ok(runs.length > 20, `${runs.length} programs`);
-  const texts = runs.map((run) => {
-    const [name, last] = run.split(" ");
-    return [name, Number(last), readFileSync(new URL(`../../examples/programs/${name}.orr`, import.meta.url), "utf8")];
-  });
+  const native = command();
+  const programs = listed("program-events.txt", 2).map(([name, events]) => [name, events, join(TOP, `examples/programs/${name}.orr`)]);
+  assert.ok(programs.length > 20, `${programs.length} programs`);
+  const runs = programs.map(([name, events, path]) => [name, events, nativeDigest(native, [path], events)].join(" "));
+  const texts = programs.map(([name, events, path]) => [name, Number(events), readFileSync(path, "utf8")]);
   const { page, context, faults } = await open(site);
   const found = await page.evaluate(
     (texts) =>

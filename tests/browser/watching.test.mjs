@@ -143,7 +143,7 @@ test("a violation, a ring, a crowd, and every algorithm each have a headline and
   for (const state of [["raft", "vote-forgotten", 12], ["chord", "ten-nodes", 3], ["rumor-mongering", "residue", 328]]) {
     await check(...state, /^.{8,}[.?!”]$/);
   }
-  const lines = readFileSync(new URL("../golden/digests.txt", import.meta.url), "utf8").trim().split("\n");
+  const lines = readFileSync(new URL("../golden/scenario-events.txt", import.meta.url), "utf8").trim().split("\n");
   const runs = new Map(lines.slice(1).reverse().map((line) => line.split(" ")));
   assert.ok(runs.size > 50);
   for (const [algorithm, scenario] of runs) await check(algorithm, scenario, 2, /^.{8,89}[.?!”]$/);

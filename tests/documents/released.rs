@@ -57,7 +57,7 @@ fn run_of(document: &Document, events: u32) -> (Recording, u32) {
     (recording, last)
 }
 
-/// Checks that the link or the file in each row still gives the row's `event hash` and `digest` after `events` events.
+/// Checks that the link or the file in each row still gives the row's `event hash` after `events` events.
 fn assert_same_runs(table: &str) {
     let mut changed = Vec::new();
     for row in rows(table) {
@@ -68,11 +68,9 @@ fn assert_same_runs(table: &str) {
         assert_eq!(other, None, "{name}: UPDATE_GOLDEN=1 keeps the plan that the scenario had");
 
         let (run, last) = run_of(&document, row["events"].parse().expect("a number"));
-        let digest = format!("{:016x}", run.world_at(last).digest());
-        for (column, found) in [("event hash", event_hash(&run, last)), ("digest", digest)] {
-            if found != row[column] {
-                changed.push(format!("{}: {column} {found} instead of {}, {name}", document.algorithm, row[column]));
-            }
+        let found = event_hash(&run, last);
+        if found != row["event hash"] {
+            changed.push(format!("{}: {found} instead of {}, {name}", document.algorithm, row["event hash"]));
         }
     }
     assert!(changed.is_empty(), "these runs of {table} have changed:\n{}", changed.join("\n"));
@@ -97,7 +95,7 @@ fn saved_files_and_playgrounds_with_moves_run_as_they_did() {
     assert_same_runs("single-runs.tsv");
 }
 
-/// A later release may drop the digests, and then the event hash is all that guards a saved link.
+/// The event hash is all that guards a saved link.
 #[test]
 fn the_event_hash_notices_what_a_user_could_see_and_ignores_how_a_program_is_written() {
     let program = "language 2\n\non start:\n    timer go in 5 ms\n\non timer go:\n    send PING(1) to others\n\n\

@@ -5,24 +5,31 @@ use orrery::session::{RunMessage, Session, WriteMessage};
 use orrery::sim::{CURRENT_RULES, PropertyStatus, World};
 
 use super::status;
-use crate::support::shell::json;
+use crate::support::event_hash::event_hash;
+use crate::support::shell::orrery;
 use crate::support::steps::variable;
 
-/// Links of format version 4 to the runs that went wrong. Columns: name, events, digest, event hash, link.
+/// Links of format version 4 to the runs that went wrong. Columns: name, events, event hash, link.
 const LINKS: &str = include_str!("../data/released/version-4-corrected.tsv");
 
-fn links() -> impl Iterator<Item = [&'static str; 5]> {
-    LINKS.lines().skip(1).map(|line| line.split('\t').collect::<Vec<_>>().try_into().expect("five columns"))
+fn links() -> impl Iterator<Item = [&'static str; 4]> {
+    LINKS.lines().skip(1).map(|line| line.split('\t').collect::<Vec<_>>().try_into().expect("four columns"))
 }
 
 fn link(name: &str) -> &'static str {
-    links().find(|[own, ..]| *own == name).expect("the link is listed")[4]
+    links().find(|[own, ..]| *own == name).expect("the link is listed")[3]
 }
 
 fn end_of(document: &Document) -> World {
     let mut recording = document.replay().expect("it can be run").branches.get(0).recording.clone();
     recording.record_to(1_000);
     World::clone(recording.head())
+}
+
+fn hash_of(document: &Document, events: u32) -> String {
+    let mut recording = document.replay().expect("it can be run").branches.get(0).recording.clone();
+    recording.record_to(events);
+    event_hash(&recording, recording.last().min(events - 1))
 }
 
 /// The end of a listed run under the old rules, and under the current ones.
@@ -35,11 +42,11 @@ fn old_and_new(name: &str) -> [World; 2] {
 
 #[test]
 fn an_older_link_keeps_its_run_and_names_the_corrections() {
-    for [name, _, digest, _, link] in links() {
+    for [name, events, hash, link] in links() {
         let opened = document::open(link).expect("a link");
         assert!(matches!(opened.warnings[..], [Warning::EarlierRules { .. }]), "{name}");
         let saved = document::open(&opened.document.to_link().expect("a link")).expect("a link").document;
-        assert_eq!(format!("{:016x}", end_of(&saved).digest()), digest, "{name}");
+        assert_eq!(hash_of(&saved, events.parse().expect("a number")), hash, "{name}");
     }
 }
 
@@ -84,14 +91,15 @@ fn a_duplicated_ack_does_not_hide_a_crash_for_a_round() {
     assert_eq!(old_and_new("stale-ack").map(|world| variable(&world, 2, "round")), ["3", "2"]);
 }
 
-/// The transfer ends in a program error, so its digest includes the number of the line that fails.
+/// The transfer ends in a program error.
 #[test]
-fn an_older_isolation_run_keeps_its_digest_when_messages_are_duplicated() {
+fn an_older_isolation_run_keeps_its_events_when_messages_are_duplicated() {
     let link = "#s=BQD3vHsiYSI6Imlzb2xhdGlvbi1sZXZlbHMiLCJzIjpbInJhbmdlLWxvY2siLDgzNzQzNjg4Ml0sInYiOlswLDBdfQ";
-    for (request, seed, digest) in [("deposit", "52", "be5fe71c6add035c"), ("transfer", "3", "eb7d8f524e583fc5")] {
+    let hashes = [("deposit", "52"), ("transfer", "3")].map(|(request, seed)| {
         let script = format!("1ms {request} at Client 1");
-        let mut words = vec!["run", link, "--json", "--summary", "--network", "duplicating"];
-        words.extend(["--seed", seed, "--replace-script", script.as_str()]);
-        assert_eq!(json(&words, 1).pop().expect("a summary")["summary"]["digest"], digest, "{request}");
-    }
+        let changed = orrery(&["link", link, "--network", "duplicating", "--seed", seed, "--replace-script", &script]);
+        let changed = String::from_utf8(changed.stdout).expect("text");
+        hash_of(&document::open(&changed).expect("a link").document, 1_000)
+    });
+    assert_eq!(hashes, ["78f6fb2316f27882", "ea99784f8c83fe01"]);
 }

@@ -3,19 +3,20 @@
 use orrery::sim::PropertyStatus;
 
 use super::{examples, program, run};
+use crate::support::event_hash::play_and_hash;
 use crate::support::golden::golden;
 use crate::support::look_at_everything;
 
-/// A program in a link must run in the same way in every later release, so these digests stay.
+/// A program in a link must run in the same way in every later release, so these hashes stay.
 #[test]
-fn every_example_keeps_its_digest() {
-    let mut found = String::from("# program events world\n");
+fn every_example_keeps_its_events() {
+    let mut found = String::from("# program events hash\n");
     for (name, text) in examples() {
         let mut run = run(&program(text));
-        run.until(500, |_, _| ());
-        found += &format!("{name} {} {:016x}\n", run.world.events(), run.world.digest());
+        let hash = play_and_hash(&mut run, 500);
+        found += &format!("{name} {} {hash}\n", run.world.events());
     }
-    golden("program-digests.txt", &found);
+    golden("program-events.txt", &found);
 }
 
 #[test]

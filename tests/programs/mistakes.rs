@@ -44,12 +44,13 @@ fn a_property_that_cannot_be_worked_out_is_a_mistake_too() {
 }
 
 #[test]
-fn a_run_that_stops_on_a_wrong_type_keeps_its_digest() {
-    for (handlers, digest) in
-        [("send M to 3\non M:", "96598e492ac49c31"), ("timer t in True\non timer t:", "ecbe7130326acba4")]
-    {
+fn a_run_that_stops_on_a_wrong_type_says_which_type_was_expected() {
+    for (handlers, message) in [
+        ("send M to 3\non M:", "expected a process, or a set of processes, found a number (3)"),
+        ("timer t in True\non timer t:", "expected a time, such as 20 ms, found True"),
+    ] {
         let path = file("wrong-type.orr", &format!("algorithm \"T\"\non start:\n    {handlers}\n    pass\n"));
         let output = String::from_utf8(orrery(&["run", &path]).stdout).unwrap();
-        assert!(output.contains(digest) && !output.contains(",,"), "{output}");
+        assert!(output.contains(message), "{output}");
     }
 }

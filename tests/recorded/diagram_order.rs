@@ -4,6 +4,7 @@ use orrery::document::{Document, open};
 use orrery::recorded::{Language, RecordedRun, read_text, write_lines, write_sequence, write_text};
 
 use crate::support::Dice;
+use crate::support::event_hash::event_hash;
 
 const WRITERS: &str = "@startuml\nparticipant One\nparticipant Two\ndatabase Store\nparticipant Reader\n\
     One -> Store: begin\nTwo -> Store: begin\nStore -> Two: go on\nTwo -> Store: commit\nnote over Reader: wakes\n\
@@ -104,7 +105,7 @@ fn a_diagram_that_an_earlier_release_saved_keeps_its_run() {
             assert_eq!(steps(&document)[2], "Reader");
             let mut recording = document.replay().expect("it runs").branches.get(0).recording.clone();
             recording.record_to(13);
-            assert_eq!(format!("{:016x}", recording.world_at(12).digest()), "259cf01848b5571c");
+            assert_eq!(event_hash(&recording, 12), "9a050589a3b6e06e");
         }
     }
 }

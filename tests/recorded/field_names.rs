@@ -5,7 +5,8 @@ use orrery::recorded::{RecordedRun, Source, read};
 use orrery::session::{ReadMessage, Session};
 
 use crate::support::drawn_runs::arrows;
-use crate::support::shell::{answer, file, json, orrery, refused};
+use crate::support::event_hash::event_hash;
+use crate::support::shell::{answer, file, orrery, refused};
 
 fn files(sources: &[(&str, &str)]) -> RecordedRun {
     let sources: Vec<Source<'_>> = sources.iter().map(|(name, text)| Source { name, text }).collect();
@@ -164,14 +165,16 @@ fn the_page_guesses_for_each_file_and_offers_nested_fields() {
     assert_eq!(preview(&session)[1], "4 processes: api, db, 1, 2.");
 }
 
-/// The file is in format version 3, and the digest is the one that its release printed.
+/// The file is in format version 3, and it keeps the events that its release gave it.
 #[test]
 fn nothing_is_guessed_in_a_saved_file() {
     let text = include_str!("../data/released/guessable-fields.orrery.json");
     let run = open(text).expect("a file").document.plan.recorded.expect("a recorded run").0;
     assert_eq!((lanes(&run), run.messages.len(), run.timed), (vec!["1"], 0, false));
-    let output = json(&["run", &file("guessable-fields.orrery.json", text), "--json"], 0);
-    assert_eq!(output.last().expect("a summary")["summary"]["digest"], "077b3d9d84910e29");
+    let mut recording =
+        open(text).expect("a file").document.replay().expect("it runs").branches.get(0).recording.clone();
+    recording.record_to(1_000);
+    assert_eq!(event_hash(&recording, recording.last()), "afbf5bb182fcaabb");
 }
 
 #[test]

@@ -1,43 +1,44 @@
-//! Shipped runs stay what they are, bit for bit: links, files and golden pictures of years ago depend on it.
+//! Shipped runs keep their events, because links, files and golden pictures of years ago depend on them.
 
 use std::hash::{Hash, Hasher};
 
 use orrery::model::{Digest, ProcessId, Set, StateHasher};
 
+use crate::support::event_hash::play_and_hash;
 use crate::support::golden::golden;
 use crate::support::{Run, every_scenario};
 
-/// For each shipped scenario the digest of its world at the last event that it records, and of its plan's JSON, by which
-/// links know it.
+/// For each shipped scenario the hash of the events that it records, and the digest of its plan's JSON, by which links
+/// know it.
 #[test]
-fn every_shipped_scenario_keeps_its_digests() {
-    let mut found = String::from("# algorithm scenario events world plan\n");
+fn every_shipped_scenario_keeps_its_events_and_its_plan() {
+    let mut found = String::from("# algorithm scenario events hash plan\n");
     every_scenario(|entry, scenario| {
         let mut run = Run::new(entry, &scenario.plan);
-        run.until(scenario.events, |_, _| ());
+        let hash = play_and_hash(&mut run, scenario.events);
         let json = serde_json::to_string(&scenario.plan).expect("a plan can be written");
         let mut plan = Digest::new();
         plan.mix_bytes(json.as_bytes());
-        let (events, world, plan) = (run.world.events(), run.world.digest(), plan.value());
-        found += &format!("{} {} {events} {world:016x} {plan:016x}\n", entry.card.id, scenario.id);
+        let events = run.world.events();
+        found += &format!("{} {} {events} {hash} {:016x}\n", entry.card.id, scenario.id, plan.value());
     });
-    golden("digests.txt", &found);
+    golden("scenario-events.txt", &found);
 }
 
-/// The same of runs that are longer than any that is shipped, with their last event. The browser's program is held to both lists.
+/// The same of runs that are longer than any that is shipped, with their last event.
 #[test]
-fn long_runs_keep_their_digests() {
-    let mut found = String::from("# algorithm scenario events world\n");
+fn long_runs_keep_their_events() {
+    let mut found = String::from("# algorithm scenario events hash\n");
     every_scenario(|entry, scenario| {
         let place = (entry.card.id, scenario.id);
         if ![("raft", "cold-start"), ("rumor-mongering", "loss-and-crashes")].contains(&place) {
             return;
         }
         let mut run = Run::new(entry, &scenario.plan);
-        run.until(20_000, |_, _| ());
-        found += &format!("{} {} {} {:016x}\n", place.0, place.1, run.world.events(), run.world.digest());
+        let hash = play_and_hash(&mut run, 20_000);
+        found += &format!("{} {} {} {hash}\n", place.0, place.1, run.world.events());
     });
-    golden("long-digests.txt", &found);
+    golden("long-events.txt", &found);
 }
 
 /// Its digest under these names of the processes.

@@ -8,22 +8,38 @@ use orrery::model::{ProcessId, Value};
 use orrery::sim::{DeliveryStatus, DynAlgorithm, Effect, EventKind, PropertyStatus, Step, World};
 use orrery::trace::Recording;
 
+use super::Run;
+
 /// The hash of the events up to and including `last`, and of the verdicts after that event.
 pub fn event_hash(recording: &Recording, last: u32) -> String {
-    let mut hash = Hash::new();
+    let mut hash = EventHash::default();
     for event in 0..=last {
         hash.event(&**recording.algorithm(), &recording.replayed(event).step);
     }
     hash.verdicts(&recording.world_at(last));
-    format!("{:016x}", hash.0)
+    hash.text()
+}
+
+/// Plays a run that has just started until it has this many events, and returns its hash.
+pub fn play_and_hash(run: &mut Run, events: u32) -> String {
+    let mut hash = EventHash::default();
+    run.until(events, |world, step| hash.event(&**world.algorithm(), step));
+    hash.verdicts(&run.world);
+    hash.text()
 }
 
 /// 64-bit FNV-1a, which doesn't depend on the simulator's own hasher.
-struct Hash(u64);
+pub struct EventHash(u64);
 
-impl Hash {
-    fn new() -> Hash {
-        Hash(0xcbf2_9ce4_8422_2325)
+impl Default for EventHash {
+    fn default() -> EventHash {
+        EventHash(0xcbf2_9ce4_8422_2325)
+    }
+}
+
+impl EventHash {
+    pub fn text(&self) -> String {
+        format!("{:016x}", self.0)
     }
 
     fn bytes(&mut self, bytes: &[u8]) {
@@ -45,7 +61,7 @@ impl Hash {
         self.number(process.0);
     }
 
-    fn event(&mut self, algorithm: &dyn DynAlgorithm, step: &Step) {
+    pub fn event(&mut self, algorithm: &dyn DynAlgorithm, step: &Step) {
         let message_name = |kind: u16| algorithm.kinds().get(usize::from(kind)).map_or("", |kind| kind.name);
 
         // What happened, when, and where.
@@ -78,7 +94,7 @@ impl Hash {
         }
     }
 
-    fn value(&mut self, value: &Value) {
+    pub fn value(&mut self, value: &Value) {
         match value {
             Value::Nothing => {}
             Value::Truth(truth) => self.number(*truth),
@@ -99,7 +115,7 @@ impl Hash {
         }
     }
 
-    fn verdicts(&mut self, world: &World) {
+    pub fn verdicts(&mut self, world: &World) {
         for (property, status) in world.algorithm().properties().iter().zip(world.property_statuses()) {
             self.word(property.name);
             match status {

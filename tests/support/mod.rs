@@ -3,7 +3,6 @@
 
 pub mod alone;
 pub mod drawn_runs;
-pub mod event_hash;
 pub mod golden;
 pub mod graph;
 pub mod outcome;

@@ -8,6 +8,7 @@ pub mod clients;
 pub mod crashes;
 mod catalog_entries;
 mod dice;
+pub mod event_hash;
 pub mod exemptions;
 pub mod mutex;
 pub mod project;
