@@ -25,9 +25,9 @@ pub use crate::measures::{
     Reading, RunLimit, RunSummary, Series, Spread, Statistic, StopReason, SweepPoint, SweepValuesError, SweptSetting,
     Window, duration_text, read_values, round_step, round_values,
 };
-pub use crate::model::added::Undigested;
 pub use crate::model::argument::Argument;
 pub use crate::model::compact_sort::compact_sort;
+pub use crate::model::hash_wrappers::SafetyOnly;
 pub use crate::model::id::with_process_names;
 pub use crate::model::process_parts::{MAX_CELLS, PartForm, PartsData, ProcessPart, pips};
 pub use crate::model::range_set::ranges_of;

@@ -1,8 +1,8 @@
 //! Derives for algorithms: what a program would otherwise say twice, once as a type and once as a list for the page.
 //!
 //! Each derive writes one `impl` of a trait of the same name in `orrery::sim::prelude`. The traits are ordinary: what a
-//! derive cannot say is written by hand. No derive touches `Hash`, so names and attributes never change a digest; the
-//! order and the types of variants and fields do.
+//! derive cannot say is written by hand. Links and files store the positions of requests, timers, and kinds of
+//! message, so add new variants of those at the end.
 
 mod attribute;
 mod indication;

@@ -1,7 +1,7 @@
 //! The manual refers to the whole prelude.
 
 pub use orrery::sim::prelude::{
-    A, Action, Added, Algorithm, AlgorithmAdapter, Appearance, B, Badge, BuiltinScenario, ByzantineStrategy, C, Card,
+    A, Action, Algorithm, AlgorithmAdapter, Appearance, B, Badge, BuiltinScenario, ByzantineStrategy, C, Card,
     CellItem, ClientObject, ClientResponse, ClockKind, Context, CutPolicy, D, DelayDistribution, DynAlgorithm, E,
     EffectFilter, EventPattern, EventPatternKind, Evidence, ExpectedOutcome, F, FailureModel, Fault, G, GlobalState, H,
     HeldCell, HeldCount, Hints, Holdings, HybridTimestamp, Indication, IndicationKind, KeyRing, Label,

@@ -22,8 +22,8 @@ pub fn names_or(processes: impl IntoIterator<Item: Borrow<ProcessId>>, many: &st
     if names.len() > MAX_NAMED { many.to_owned() } else { listed(&names) }
 }
 
-/// Joins texts as “x, y and z”, for indications and variables. Run digests and saved questions depend on their exact
-/// text, so this format must never change.
+/// Joins texts as “x, y and z”, for indications and variables. Saved questions match their exact text, so
+/// this format must never change.
 pub fn join_as_recorded(parts: &[String]) -> String {
     match parts {
         [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),

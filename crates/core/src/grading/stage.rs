@@ -7,7 +7,6 @@ use crate::model::{LinkGuarantee, Synchrony};
 use crate::program::assignment::error::{AssignmentError, AssignmentProblem, SourceFile, start_of_line};
 use crate::program::assignment::{Specification, StageDeclaration};
 use crate::program::definition::{Definition, ScenarioDeclaration};
-use crate::program::problem::Problem;
 use crate::program::{ErrorKind, ProgramError};
 use crate::program_run::scenarios::statements::{Statement, first_word, integer, statements};
 use crate::program_run::scenarios::{ScenarioError, scenarios};
@@ -61,11 +60,11 @@ pub(super) fn explain_semicolon(source: &str, error: ProgramError) -> ProgramErr
 }
 
 fn misplaced_assumptions(line: u16) -> ProgramError {
-    ProgramError { location: start_of_line(line), problem: Problem::Message(ASSUMES_ALONE).into() }
+    ProgramError { location: start_of_line(line), problem: ErrorKind::message(ASSUMES_ALONE) }
 }
 
 fn expected(line: u16, wanted: &str, advice: Option<&str>) -> Vec<AssignmentError> {
-    let problem = AssignmentProblem::Language(Problem::Expected { wanted, found: None, advice }.into());
+    let problem = AssignmentProblem::Language(ErrorKind::expected(wanted, None, advice));
     vec![SourceFile::Assignment.error(start_of_line(line), problem)]
 }
 

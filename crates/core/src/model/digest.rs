@@ -65,8 +65,8 @@ pub struct StateHasher<'a> {
     compact_words: usize,
     /// Value of `hashed_words` at the start of the compact section being hashed, if any.
     compact_start: Option<usize>,
-    /// Whether `END_RECORD` counts.
-    marks_records: bool,
+    /// Whether `PROGRESS_PROBE` counts.
+    is_for_progress: bool,
     /// Whether `SIZE_PROBE` counts.
     is_for_size: bool,
 }
@@ -83,10 +83,12 @@ pub(super) const END_UNORDERED: u128 = MARKER_PREFIX | 2;
 pub(super) const PER_PROCESS_MARKER: u128 = MARKER_PREFIX | 3;
 /// Begins and ends a part of a value that takes no memory of its own, however much of it there is to hash.
 pub(super) const TOGGLE_COMPACT: u128 = MARKER_PREFIX | 4;
-/// Follows the fields of a record in a program.
+/// Follows the fields of a record in a program, so that `[Q(1), None]` doesn't hash like `[[1], False]`.
 pub(crate) const END_RECORD: u128 = MARKER_PREFIX | 5;
 /// Only has an effect on a hasher that measures memory.
 const SIZE_PROBE: u128 = MARKER_PREFIX | 6;
+/// Only has an effect on a hasher that looks for a loop.
+const PROGRESS_PROBE: u128 = MARKER_PREFIX | 7;
 /// Announces a process: the lowest 16 bits are its number.
 pub(super) const PROCESS_MARKER: u128 = MARKER_PREFIX | 1 << 16;
 
@@ -100,15 +102,19 @@ impl<'a> StateHasher<'a> {
             hashed_words: 0,
             compact_words: 0,
             compact_start: None,
-            marks_records: false,
+            is_for_progress: false,
             is_for_size: false,
         }
     }
 
-    /// A hasher for fingerprints. In a digest, which can't change, the type of a record can pass for the start of the
-    /// next value, so `[Q(1), None]` may hash like `[[1], False]`.
-    pub(crate) fn for_fingerprint(renaming: Option<&'a [u64]>) -> Self {
-        StateHasher { marks_records: true, ..StateHasher::new(renaming) }
+    /// A hasher that looks for a loop, so a value may leave out the parts that can't influence progress.
+    pub(crate) fn for_progress() -> Self {
+        StateHasher { is_for_progress: true, ..StateHasher::new(None) }
+    }
+
+    /// A new hasher for a part of the value, whose result is then mixed in as one word. It renames no process.
+    pub(crate) fn for_part(&self) -> StateHasher<'static> {
+        StateHasher { is_for_progress: self.is_for_progress, ..StateHasher::new(None) }
     }
 
     /// A hasher that only counts words, so a value may leave out the parts that take no memory.
@@ -131,8 +137,12 @@ impl<'a> StateHasher<'a> {
         if marker & PROCESS_MARKER == PROCESS_MARKER {
             return self.mix(self.name(marker as u16));
         }
-        if marker == END_RECORD || marker == SIZE_PROBE {
-            let counts = if marker == END_RECORD { self.marks_records } else { self.is_for_size };
+        if matches!(marker, END_RECORD | SIZE_PROBE | PROGRESS_PROBE) {
+            let counts = match marker {
+                SIZE_PROBE => self.is_for_size,
+                PROGRESS_PROBE => self.is_for_progress,
+                _ => true,
+            };
             if counts {
                 self.digest.mix((MARKER_PREFIX >> 64) as u64);
             }
@@ -233,9 +243,9 @@ impl Hasher for StateHasher<'_> {
     }
 }
 
-/// Whether a hasher computes a fingerprint and not a digest. `Hash` can only tell by whether `END_RECORD` has an effect.
-pub(crate) fn is_for_fingerprint(hasher: &mut impl Hasher) -> bool {
-    has_effect(hasher, END_RECORD)
+/// Whether a hasher comes from [`StateHasher::for_progress`].
+pub(super) fn is_for_progress(hasher: &mut impl Hasher) -> bool {
+    has_effect(hasher, PROGRESS_PROBE)
 }
 
 /// Whether a hasher comes from [`StateHasher::for_size`].
@@ -249,16 +259,10 @@ fn has_effect(hasher: &mut impl Hasher, marker: u128) -> bool {
     hasher.finish() != before
 }
 
-/// Digest of one value.
+/// Digest of one value. Link checksums, scenario fingerprints, and homework codes store it, so the digest of numbers
+/// and text must never change.
 pub fn digest_of(value: &(impl Hash + ?Sized)) -> u64 {
     let mut hasher = StateHasher::new(None);
-    value.hash(&mut hasher);
-    hasher.finish()
-}
-
-/// Fingerprint of one value: see [`StateHasher::for_fingerprint`].
-pub(crate) fn fingerprint_of(value: &impl Hash) -> u64 {
-    let mut hasher = StateHasher::for_fingerprint(None);
     value.hash(&mut hasher);
     hasher.finish()
 }

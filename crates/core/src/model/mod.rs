@@ -3,11 +3,11 @@
 //! Read in this order: identities and time, the digest that makes two runs comparable, values that the inspector and
 //! the pictures understand, the replicated log, and the card that introduces an algorithm.
 
-pub(crate) mod added;
 pub(crate) mod argument;
 mod card;
 pub(crate) mod compact_sort;
 mod digest;
+pub(crate) mod hash_wrappers;
 pub(crate) mod id;
 pub(crate) mod state_picture;
 mod log;
@@ -22,12 +22,12 @@ mod text;
 mod timestamp;
 mod value;
 pub(crate) mod words;
-pub use added::{Added, Unhashed};
 pub use card::{
     Card, CardOf, FailureModel, LinkGuarantee, Parameter, ProcessRange, PseudocodeLine, Synchrony, Variant, line,
 };
 pub use digest::{Digest, StateHasher, digest_of, renamed_process};
-pub(crate) use digest::{END_RECORD, fingerprint_of, is_for_fingerprint, splitmix64};
+pub(crate) use digest::{END_RECORD, splitmix64};
+pub use hash_wrappers::Unhashed;
 pub use id::{MILLISECOND, MessageId, ProcessId, SECOND, Time, name_processes};
 pub use log::{Log, LogEntry};
 pub use per_process::PerProcess;

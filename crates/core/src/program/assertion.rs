@@ -3,9 +3,8 @@
 use super::cursor::{Cursor, ParseResult};
 use super::interpreter::{EvalResult, Interpreter};
 use super::lexer::{Token, source_between};
-use super::mistake::{SourceLocation, fail};
+use super::mistake::{ErrorKind, SourceLocation, fail};
 use super::parse_say::parse_template;
-use super::problem::Problem;
 use super::syntax::{Assertion, ExprKind, StatementKind, TextPiece};
 use crate::model::ProcessId;
 use crate::model::id::with_process_names;
@@ -23,7 +22,7 @@ pub fn parse_assertion(cursor: &mut Cursor<'_, '_>) -> ParseResult<StatementKind
         _ => None,
     };
     if let Some(instead) = instead {
-        return fail(first, Problem::Expected { wanted: "a condition", found: None, advice: Some(instead) });
+        return fail(first, ErrorKind::expected("a condition", None, Some(instead)));
     }
     let last = cursor.tokens.get(cursor.next_index - 1).map_or(first, |(_, location)| *location);
     let mut values = Vec::new();
@@ -44,9 +43,9 @@ impl<'p> Interpreter<'p, '_> {
                 text += &self.message_piece(assertion, piece);
             }
         });
-        let condition = &source_between(&self.program.text, assertion.span);
-        let message = if assertion.message.is_empty() { None } else { Some(text.as_str()) };
-        fail(location, Problem::FailedAssertion { condition, message })
+        let condition = source_between(&self.program.text, assertion.span);
+        let message = if assertion.message.is_empty() { None } else { Some(text) };
+        fail(location, ErrorKind::FailedAssertion { condition, message })
     }
 
     fn message_piece(&mut self, assertion: &'p Assertion, piece: &TextPiece) -> String {

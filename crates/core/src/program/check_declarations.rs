@@ -5,7 +5,6 @@ use super::definition::{Definition, Event, Owner, is_visible};
 use super::keywords::{BUILTIN_FUNCTIONS, ObjectKind, look_up};
 use super::limits::{MAX_PROCESSES, MIN_PROCESSES};
 use super::mistake::{ErrorKind, ProgramError, SourceLocation};
-use super::problem::Problem;
 use super::requests::ALL_PROCESSES;
 use super::suggestion::nearest_name;
 use super::syntax::Name;
@@ -122,8 +121,8 @@ impl Checker<'_> {
             if group.name != ALL_PROCESSES
                 && position_of(program.roles.iter().map(|it| &it.name), &group.name).is_none()
             {
-                let wanted = "a role, “processes”, or a range such as 1..9".to_owned();
-                self.report(group.location, ErrorKind::Missing { wanted });
+                let wanted = "a role, “processes”, or a range such as 1..9";
+                self.report(group.location, ErrorKind::missing(wanted));
             }
         }
     }
@@ -148,7 +147,7 @@ impl Checker<'_> {
                     "this client operation must have the form “{name}({})”, and any arguments must be numbers",
                     formals.join(", ")
                 );
-                self.report(request.name.location, Problem::Message(&message).into());
+                self.report(request.name.location, ErrorKind::Message(message));
             }
         }
         if !has_operation {
@@ -166,7 +165,7 @@ impl Checker<'_> {
                 let (takes, must) = if first.key_count > 0 { ("takes", "must") } else { ("doesn't take", "can't") };
                 let line = first.code.location.line;
                 let message = format!("the handler on line {line} {takes} a key, so this handler {must} take one");
-                self.report(handler.code.location, Problem::Message(&message).into());
+                self.report(handler.code.location, ErrorKind::Message(message));
             }
         }
     }
@@ -178,7 +177,7 @@ impl Checker<'_> {
             self.report(last.name.location, ErrorKind::InvalidProcessCount);
         } else if stated != 0 && stated != count {
             let message = format!("the “run” line specifies {stated} processes, but the roles add up to {count}");
-            self.report(last.name.location, Problem::Message(&message).into());
+            self.report(last.name.location, ErrorKind::Message(message));
         }
     }
 }

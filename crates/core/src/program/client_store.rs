@@ -4,7 +4,6 @@ use super::cursor::{Cursor, ParseResult};
 use super::definition::Definition;
 use super::keywords::{KeywordEntry, look_up};
 use super::mistake::{ErrorKind, SourceLocation, fail};
-use super::problem::Problem;
 use super::syntax::{Expr, Name};
 
 /// What a store promises its clients.
@@ -127,7 +126,7 @@ impl Definition {
             _ => return Ok(()),
         };
         let message = format!("“clients see” requires this indication to have the form “{}({formals})”", name.name);
-        fail(name.location, Problem::Message(&message))
+        fail(name.location, ErrorKind::Message(message))
     }
 
     /// Checks that the store's property is the only one of its kind, and that these indications give it something to
@@ -143,6 +142,6 @@ impl Definition {
             return Ok(());
         }
         let message = format!("“clients see” has nothing to check; report each {needed} with “indicate {needed}”");
-        fail(location, Problem::Message(&message))
+        fail(location, ErrorKind::Message(message))
     }
 }

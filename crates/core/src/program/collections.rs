@@ -3,7 +3,7 @@
 use super::datum::Datum;
 use super::keywords::Operator;
 use super::mistake::ErrorKind;
-use super::problem::{Element, Problem, Unresolved, Wanted};
+use super::problem::{Element, Unresolved, Wanted};
 use super::suggestion::nearest_name;
 
 /// Offset of an element in a list of this length; a negative index counts from the end.
@@ -13,11 +13,11 @@ fn list_offset(list: &Datum, length: usize, index: &Datum, symbol_names: &[Strin
         let name = symbol_names.get(usize::from(*symbol)).map_or("", String::as_str);
         return shape.fields.iter().position(|field| field.name == name).ok_or_else(|| {
             let near = nearest_name(name, shape.fields.iter().map(|field| field.name.as_str()));
-            Problem::Unresolved { why: Unresolved::NotInRecord, name, near }.into()
+            ErrorKind::Unresolved { why: Unresolved::NotInRecord, name: name.to_owned(), near }
         });
     }
     let Datum::Number(index) = *index else {
-        return Err(Problem::WrongType(Wanted::Number, &index.describe(symbol_names)).into());
+        return Err(ErrorKind::WrongType { wanted: Wanted::Number, found: index.describe(symbol_names) });
     };
     let from_end = || length.checked_sub(usize::try_from(index.unsigned_abs()).ok()?);
     let offset = if index < 0 { from_end() } else { usize::try_from(index).ok().filter(|offset| *offset < length) };
@@ -29,13 +29,13 @@ pub fn get_item(object: &Datum, index: &Datum, symbol_names: &[String]) -> Resul
     match object {
         Datum::List(list) => {
             let offset = list_offset(object, list.items.len(), index, symbol_names)?;
-            list.items.get(offset).cloned().ok_or_else(|| Problem::Empty(Element::Indexed).into())
+            list.items.get(offset).cloned().ok_or_else(|| ErrorKind::EmptyCollection(Element::Indexed))
         }
         Datum::Map(map) => {
             map.items.get(index).cloned().ok_or_else(|| ErrorKind::NoEntry { key: index.to_source(symbol_names) })
         }
         Datum::Set(set) if set.items.is_empty() => Err(ErrorKind::NoEntry { key: index.to_source(symbol_names) }),
-        other => Err(Problem::WrongType(Wanted::Indexable, &other.describe(symbol_names)).into()),
+        other => Err(ErrorKind::WrongType { wanted: Wanted::Indexable, found: other.describe(symbol_names) }),
     }
 }
 
@@ -47,7 +47,7 @@ pub fn slice_list(
     symbol_names: &[String],
 ) -> Result<Datum, ErrorKind> {
     let Datum::List(list) = object else {
-        return Err(Problem::WrongType(Wanted::List, &object.describe(symbol_names)).into());
+        return Err(ErrorKind::WrongType { wanted: Wanted::List, found: object.describe(symbol_names) });
     };
     let length = list.items.len();
     let clamp_bound = |clamp_bound: i64| {
@@ -109,5 +109,7 @@ pub fn set_entry(object: &mut Datum, index: &Datum, value: Datum, symbol_names: 
         return object.replace_element(offset, value);
     }
     let changed = object.replace_entry(index, Some(value)).map(|old| old.map(drop));
-    changed.unwrap_or_else(|| Err(Problem::WrongType(Wanted::Indexable, &object.describe(symbol_names)).into()))
+    changed.unwrap_or_else(|| {
+        Err(ErrorKind::WrongType { wanted: Wanted::Indexable, found: object.describe(symbol_names) })
+    })
 }

@@ -3,7 +3,6 @@
 use super::lexer::Token;
 use super::limits::MAX_EXPR_DEPTH;
 use super::mistake::{ErrorKind, ProgramError, SourceLocation, fail};
-use super::problem::Problem;
 use super::syntax::Name;
 
 /// Result of parsing, or of resolving names.
@@ -73,7 +72,7 @@ impl<'l, 'a> Cursor<'l, 'a> {
             Some(Token::Punct("=")) => return fail(self.location(), ErrorKind::OneEqualsSign),
             Some(token) => Some(token.to_string()),
         };
-        fail(self.location(), Problem::Expected { wanted, found: found.as_deref(), advice })
+        fail(self.location(), ErrorKind::expected(wanted, found, advice))
     }
 
     pub fn expect(&mut self, wanted: &'static str) -> ParseResult<()> {

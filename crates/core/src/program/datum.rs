@@ -42,7 +42,7 @@ pub struct Measured<T> {
     sorted: SortedPrefix,
 }
 
-/// Anything but a record hashes as if the field `shape` didn't exist, so that the digests of saved runs stay valid.
+/// The id of a shape stands for its names, and `sorted` is only a cache.
 impl<T: Hash> Hash for Measured<T> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         (&self.items, self.size, self.depth).hash(state);
@@ -337,7 +337,7 @@ impl Datum {
     }
 
     #[inline]
-    fn size_and_depth(&self) -> (u32, u8) {
+    pub(super) fn size_and_depth(&self) -> (u32, u8) {
         match self {
             Datum::List(list) => (list.size, list.depth),
             Datum::Set(set) => (set.size, set.depth),

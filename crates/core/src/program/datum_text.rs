@@ -1,6 +1,7 @@
 //! Values of a running program as text.
 
 use super::datum::Datum;
+use super::problem::{Described, ValueType};
 use crate::model::words::listed;
 use crate::model::{Time, Value};
 
@@ -16,22 +17,22 @@ impl Datum {
         self.as_record().filter(|(shape, _)| !shape.is_text)?.1.first()
     }
 
-    /// The value in a sentence: “a number (1)”, “a set”.
-    // Errors quote values in this notation, so the digests of saved runs depend on it.
-    pub fn describe(&self, symbol_names: &[String]) -> String {
-        match self {
-            Datum::Nothing => "None".to_owned(),
-            Datum::Bool(truth) => if *truth { "True" } else { "False" }.to_owned(),
-            Datum::Number(number) => format!("a number ({number})"),
-            Datum::Process(process) => format!("a process ({})", process.letter()),
-            Datum::Symbol(_) => format!("a word ({})", self.to_source(symbol_names)),
+    /// The value as an error describes it.
+    pub fn describe(&self, symbol_names: &[String]) -> Described {
+        let (value_type, text) = match self {
+            Datum::Nothing => (ValueType::Nothing, self.to_source(symbol_names)),
+            Datum::Bool(_) => (ValueType::Bool, self.to_source(symbol_names)),
+            Datum::Number(number) => (ValueType::Number, format!("a number ({number})")),
+            Datum::Process(process) => (ValueType::Process, format!("a process ({})", process.letter())),
+            Datum::Symbol(_) => (ValueType::Word, format!("a word ({})", self.to_source(symbol_names))),
             Datum::List(_) => match self.as_record() {
-                Some((shape, _)) => format!("a record ({})", shape.name),
-                None => "a list".to_owned(),
+                Some((shape, _)) => (ValueType::Record, format!("a record ({})", shape.name)),
+                None => (ValueType::List, "a list".to_owned()),
             },
-            Datum::Set(_) => "a set".to_owned(),
-            Datum::Map(_) => "a map".to_owned(),
-        }
+            Datum::Set(_) => (ValueType::Set, "a set".to_owned()),
+            Datum::Map(_) => (ValueType::Map, "a map".to_owned()),
+        };
+        Described { value_type, text: text.into() }
     }
 
     /// The value as a program writes it.
@@ -46,7 +47,7 @@ impl Datum {
 
     /// The value for the author of a program: a time has its unit, and a pair such as a ballot is in parentheses.
     ///
-    /// Errors are part of a run's digest, and questions match the text of indications, so those can't use this form.
+    /// Saved questions match the text of indications, so those can't use this form.
     pub(crate) fn to_shown_source(&self, symbol_names: &[String], is_time: bool) -> String {
         let time = self.as_time().filter(|_| is_time);
         time.map_or_else(|| self.write(symbol_names, MAX_SHORT_BYTES, true), |time| time.to_string())
@@ -85,7 +86,8 @@ impl Datum {
                 let mut entries = map.items.iter().map(|(key, value)| format!("{}: {}", text(key), text(value)));
                 format!("{{{}}}", joined(&mut entries))
             }
-            Datum::Nothing | Datum::Bool(_) => self.describe(symbol_names),
+            Datum::Nothing => "None".to_owned(),
+            Datum::Bool(truth) => if *truth { "True" } else { "False" }.to_owned(),
         }
     }
 

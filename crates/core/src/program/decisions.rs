@@ -12,7 +12,7 @@ use super::interpreter::{EvalResult, Interpreter};
 use super::keywords::{BuiltinFunction, MutatingMethod, Operator, ReadMethod};
 use super::mistake::SourceLocation;
 use super::syntax::{CollectionForm, Expr, ExprKind};
-use crate::model::{Digest, fingerprint_of};
+use crate::model::{Digest, digest_of};
 
 /// A round with more numbers in its decisions than this isn't examined.
 const MAX_NUMBERS: usize = 200_000;
@@ -114,17 +114,17 @@ impl Datum {
                 numbers.push(*number);
             }
             Datum::List(list) => {
-                shape.mix(fingerprint_of(&(list.items.len() as u64, self.as_record().map(|(record, _)| record.id))));
+                shape.mix(digest_of(&(list.items.len() as u64, self.as_record().map(|(record, _)| record.id))));
                 list.items.iter().for_each(|item| item.split_numbers(shape, numbers));
             }
             Datum::Map(map) => {
                 shape.mix(1 + map.items.len() as u64);
                 for (key, value) in map.items.iter() {
-                    shape.mix(fingerprint_of(key));
+                    shape.mix(digest_of(key));
                     value.split_numbers(shape, numbers);
                 }
             }
-            other => shape.mix(fingerprint_of(other)),
+            other => shape.mix(digest_of(other)),
         }
     }
 

@@ -6,7 +6,7 @@ use super::interpreter::{DrawRange, EvalResult, Interpreter};
 use super::keywords::{BuiltinName, DrawFunction};
 use super::mistake::{ErrorKind, SourceLocation, fail};
 use super::output::Input;
-use super::problem::{Element, Problem, Wanted};
+use super::problem::{Element, Wanted};
 use super::syntax::{DrawCall, Expr, Name};
 use crate::model::ProcessId;
 
@@ -77,8 +77,8 @@ impl<'p> Interpreter<'p, '_> {
             return fail(name.location, ErrorKind::NoProcess { process: process.letter() });
         }
         if self.program.variable(self.setup.role_of(process), slot).is_none() {
-            let process = &self.process_name(process);
-            return fail(name.location, Problem::NoVariable { process, name: &name.name });
+            let process = self.process_name(process);
+            return fail(name.location, ErrorKind::NoVariable { process, name: name.name.clone() });
         }
         self.surroundings.note_read(slot);
         let value = match self.surroundings.variables(process) {
@@ -141,7 +141,7 @@ impl<'p> Interpreter<'p, '_> {
                     self.surroundings.note_choice(drawn as u32, &text);
                 }
                 let chosen = drawn.and_then(|drawn| options.into_iter().nth(usize::try_from(drawn).ok()?));
-                chosen.map_or_else(|| fail(location, Problem::Empty(Element::Chosen)), Ok)
+                chosen.map_or_else(|| fail(location, ErrorKind::EmptyCollection(Element::Chosen)), Ok)
             }
             DrawFunction::Exponential => match self.eval(first)? {
                 Datum::Number(mean @ 0..) => {

@@ -8,11 +8,11 @@ use super::interpreter::{EvalResult, Interpreter};
 use super::limits::MAX_KEYED_TIMERS;
 use super::mistake::{ErrorKind, SourceLocation, fail};
 use super::output::{Output, Report, TIMER_INDEX_BITS, TaggedValues};
-use super::problem::{Capacity, Problem, Wanted};
+use super::problem::{Capacity, Wanted};
 use super::skipped_sends::SkippedSend;
 use super::syntax::{Expr, Statement, StatementKind, TimerReference};
 use super::traced_line::LineRole;
-use crate::model::{MILLISECOND, ProcessId, digest_of};
+use crate::model::{MILLISECOND, ProcessId};
 
 /// The number of ids that the keys of one timer can have. It leaves the highest ids to the link layer.
 const IDS_PER_TIMER: u32 = 1 << 22;
@@ -176,11 +176,11 @@ impl<'p> Interpreter<'p, '_> {
             return Ok(index);
         }
         if timers.len() >= MAX_KEYED_TIMERS {
-            return fail(location, Problem::Exceeded(Capacity::Timers));
+            return fail(location, ErrorKind::Exceeded(Capacity::Timers));
         }
         // The id comes from the key, so that the order in which timers were set doesn't make equal states differ.
         let fresh_id = || {
-            let first = (digest_of(&entry.1) % u64::from(IDS_PER_TIMER)) as u32;
+            let first = (entry.1.fixed_hash() % u64::from(IDS_PER_TIMER)) as u32;
             let mut ids = (first..).map(|number| (number % IDS_PER_TIMER + 1) << TIMER_INDEX_BITS | index);
             ids.find(|id| timers.values().all(|(taken, _)| taken != id)).unwrap_or(index)
         };

@@ -6,7 +6,7 @@ use super::evaluate::with_location;
 use super::interpreter::{EvalResult, Interpreter};
 use super::keywords::{MutatingMethod, ReadMethod};
 use super::mistake::{ErrorKind, SourceLocation, fail};
-use super::problem::{Element, Problem, Wanted};
+use super::problem::{Element, Wanted};
 use super::syntax::{AssignTarget, Expr};
 use crate::model::Map;
 
@@ -133,7 +133,7 @@ fn apply_method(
             object.add_or_remove(element, |list| apply_list_method(list, method, arguments, symbol_names))
         }
     };
-    changed.unwrap_or_else(|| Err(Problem::WrongType(wanted, &object.describe(symbol_names)).into()))
+    changed.unwrap_or_else(|| Err(ErrorKind::WrongType { wanted, found: object.describe(symbol_names) }))
 }
 
 fn apply_list_method(
@@ -144,7 +144,7 @@ fn apply_list_method(
 ) -> Result<Datum, ErrorKind> {
     let expect_number = |datum: &Datum| match datum {
         Datum::Number(expect_number) => Ok(*expect_number),
-        other => Err(ErrorKind::from(Problem::WrongType(Wanted::Number, &other.describe(symbol_names)))),
+        other => Err(ErrorKind::WrongType { wanted: Wanted::Number, found: other.describe(symbol_names) }),
     };
     let length = i64::try_from(list.len()).unwrap_or(i64::MAX);
     match (method, arguments) {
@@ -157,7 +157,7 @@ fn apply_list_method(
             let offset = list.iter().position(|item| item == value);
             list.remove(offset.ok_or_else(|| ErrorKind::ElementNotFound { key: value.to_source(symbol_names) })?);
         }
-        (_, []) if list.is_empty() => return Err(Problem::Empty(Element::Last).into()),
+        (_, []) if list.is_empty() => return Err(ErrorKind::EmptyCollection(Element::Last)),
         (_, arguments) => {
             let index = arguments.first().map_or(Ok(-1), expect_number)?;
             let from_start = if index < 0 { index.saturating_add(length) } else { index };

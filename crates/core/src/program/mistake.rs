@@ -5,7 +5,7 @@ use thiserror::Error;
 use super::advice::failure_advice;
 use super::characters::{code_point, is_invisible};
 use super::keywords::MISPLACED_WORDS;
-use super::problem::Problem;
+use super::problem::{Capacity, Described, Element, Unresolved, Wanted};
 use crate::model::compact_sort::compact_sort;
 
 /// Span in the source of a program. Lines and columns are counted from 1, columns and lengths in characters.
@@ -26,8 +26,8 @@ pub struct ProgramError {
 
 /// Returns an error at this location, during parsing or at run time.
 #[cold]
-pub fn fail<T>(location: SourceLocation, problem: impl Into<ErrorKind>) -> Result<T, Box<ProgramError>> {
-    Err(Box::new(ProgramError { location, problem: problem.into() }))
+pub fn fail<T>(location: SourceLocation, problem: ErrorKind) -> Result<T, Box<ProgramError>> {
+    Err(Box::new(ProgramError { location, problem }))
 }
 
 /// Sorts errors by location, and keeps one for each location.
@@ -40,7 +40,9 @@ impl ProgramError {
     /// Replacement for the text at the error's location, if one is known.
     pub fn correction(&self) -> Option<&str> {
         match &self.problem {
-            ErrorKind::UnknownName { near, .. } | ErrorKind::NeverRead { near, .. } => near.as_deref(),
+            ErrorKind::UnknownName { near, .. }
+            | ErrorKind::Unresolved { near, .. }
+            | ErrorKind::NeverRead { near, .. } => near.as_deref(),
             ErrorKind::OneEqualsSign => Some("=="),
             ErrorKind::ForeignPunct { write, .. } => Some(write),
             ErrorKind::QuotedWord { word } => Some(word),
@@ -50,8 +52,16 @@ impl ProgramError {
 }
 
 /// “; did you mean …?”, if there is a suggestion; else empty.
-pub(super) fn did_you_mean(suggestion: Option<&String>) -> String {
+fn did_you_mean(suggestion: Option<&String>) -> String {
     suggestion.map_or_else(String::new, |suggestion| format!("; did you mean “{suggestion}”?"))
+}
+
+fn place(next_token: Option<&str>) -> String {
+    next_token.map_or_else(|| "here".to_owned(), |token| format!("before “{token}”"))
+}
+
+fn addition(clause: Option<&str>) -> String {
+    clause.map_or_else(String::new, |clause| format!("; {clause}"))
 }
 
 /// Rejects a word that the language doesn't have, or has only in another place.
@@ -75,6 +85,10 @@ fn unknown_character(character: char) -> String {
 /// operator or bracket, and `known` lists the valid alternatives.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Error)]
 pub enum ErrorKind {
+    /// A complete message, for an error that nothing has to tell apart from others.
+    #[error("{0}")]
+    Message(String),
+
     // Lexical errors.
     #[error("this program uses version {given} of the language, which requires a newer version of Orrery")]
     UnsupportedVersion { given: u8 },
@@ -104,10 +118,9 @@ pub enum ErrorKind {
     UnevenIndent,
 
     // Syntax errors.
-    #[error("{}", Problem::from_expected(wanted, None))]
-    Missing { wanted: String },
-    #[error("{}", Problem::from_expected(wanted, Some(found)))]
-    Expected { wanted: String, found: String },
+    /// `found` is the next token, if that helps to find the place.
+    #[error("expected {wanted} {}{}", place(found.as_deref()), addition(advice.as_deref()))]
+    Expected { wanted: String, found: Option<String>, advice: Option<String> },
     #[error("expected the end of the line")]
     TrailingTokens,
     #[error("expected “:” at the end of the line")]
@@ -158,8 +171,10 @@ pub enum ErrorKind {
     // Errors of name resolution.
     #[error("“{name}” is already defined on line {line}")]
     DuplicateName { name: String, line: u16 },
-    #[error("{}", Problem::from_unknown_name(of, name, near.clone()))]
+    #[error("there is no {of} “{name}”{}", did_you_mean(near.as_ref()))]
     UnknownName { of: &'static str, name: String, near: Option<String> },
+    #[error("{}{}", why.message(name), did_you_mean(near.as_ref()))]
+    Unresolved { why: Unresolved, name: String, near: Option<String> },
     #[error("“{name}” is already {what}; choose a different name")]
     NameTaken { name: String, what: &'static str },
     #[error("“{name}” takes {wanted} but was given {given}")]
@@ -197,7 +212,7 @@ pub enum ErrorKind {
     #[error("{name} is never sent")]
     NeverSent { name: String },
 
-    // Run-time errors. A stopped process hashes their fields, so only a `Problem` may put words in one.
+    // Run-time errors.
     #[error("this code takes too long to run; check for an infinite loop")]
     OutOfFuel,
     #[error("function calls are nested too deeply")]
@@ -209,13 +224,19 @@ pub enum ErrorKind {
     #[error("this value is too large; the limit is 5,000 items (100,000 under “language 2”), nested up to 16 deep")]
     ValueTooLarge,
     #[error("a condition must be True or False, not {found}; use a comparison")]
-    NotBool { found: String },
+    NotBool { found: Described },
     #[error("“{sign}” can't be applied to {left} and {right}{}", failure_advice(self))]
-    InvalidOperands { sign: &'static str, left: String, right: String },
+    InvalidOperands { sign: &'static str, left: Described, right: Described },
     #[error("{left} is never equal to {right}{}", failure_advice(self))]
-    NeverEqual { left: String, right: String },
-    #[error("{}{}", Problem::from_wrong_type(wanted, found), failure_advice(self))]
-    WrongType { wanted: &'static str, found: String },
+    NeverEqual { left: Described, right: Described },
+    #[error("expected {wanted}, found {found}{}", failure_advice(self))]
+    WrongType { wanted: Wanted, found: Described },
+    #[error("expected a process with this variable, found {process}, which has no “{name}”")]
+    NoVariable { process: String, name: String },
+    #[error("expected “{condition}” to be true here{}", addition(message.as_deref()))]
+    FailedAssertion { condition: String, message: Option<String> },
+    #[error("{0}")]
+    Exceeded(Capacity),
     #[error("the result doesn't fit in 64 bits")]
     Overflow,
     #[error("division by zero")]
@@ -226,8 +247,8 @@ pub enum ErrorKind {
     NoEntry { key: String },
     #[error("can't remove {key} because it isn't in the collection")]
     ElementNotFound { key: String },
-    #[error("{}", Problem::from_empty_collection(what))]
-    EmptyCollection { what: &'static str },
+    #[error("can't get the {0} because the collection is empty")]
+    EmptyCollection(Element),
     #[error("“{name}” is used before it is assigned")]
     UnsetVariable { name: String },
     #[error("expected a list of {wanted} values, but this one has {given}")]
@@ -236,4 +257,19 @@ pub enum ErrorKind {
     NoProcess { process: String },
     #[error("{process} is down")]
     ProcessDown { process: String },
+}
+
+impl ErrorKind {
+    pub(crate) fn message(message: &str) -> ErrorKind {
+        ErrorKind::Message(message.to_owned())
+    }
+
+    pub(crate) fn expected(wanted: &str, found: Option<String>, advice: Option<&str>) -> ErrorKind {
+        ErrorKind::Expected { wanted: wanted.to_owned(), found, advice: advice.map(str::to_owned) }
+    }
+
+    /// Says that something is expected at the error's location.
+    pub(crate) fn missing(wanted: &str) -> ErrorKind {
+        ErrorKind::expected(wanted, None, None)
+    }
 }

@@ -17,6 +17,7 @@ mod cursor;
 pub(crate) mod datum;
 pub(crate) mod evaluate;
 mod detect;
+mod fixed_hash;
 mod functions;
 mod growth;
 pub(crate) mod influence;
@@ -93,7 +94,6 @@ pub(crate) mod joint_writes;
 pub(crate) mod reach;
 pub(crate) mod traced_line;
 mod walk;
-mod problem_codes;
 
 #[cfg(test)]
 mod tests;

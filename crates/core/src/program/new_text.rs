@@ -8,8 +8,7 @@ use super::definition::Definition;
 use super::lexer::tokenise;
 use super::limits::MAX_ERRORS;
 use super::misread_lines::ignored_crash_limits;
-use super::mistake::ProgramError;
-use super::problem::Problem;
+use super::mistake::{ErrorKind, ProgramError};
 use super::resolve::parse_definition;
 use super::warning::{Concern, ProgramWarning};
 
@@ -41,5 +40,5 @@ fn as_error(warning: &ProgramWarning) -> Option<ProgramError> {
         Concern::IgnoredCrashLimit => concern.to_string(),
         _ => return None,
     };
-    Some(ProgramError { location: *location, problem: Problem::Message(&message).into() })
+    Some(ProgramError { location: *location, problem: ErrorKind::Message(message) })
 }

@@ -7,7 +7,7 @@ use super::evaluate::with_location;
 use super::interpreter::{EvalResult, Interpreter};
 use super::keywords::BuiltinFunction;
 use super::mistake::{ErrorKind, SourceLocation, fail};
-use super::problem::{Element, Problem};
+use super::problem::Element;
 use super::syntax::{Expr, OrderedCall};
 
 impl<'p> Interpreter<'p, '_> {
@@ -53,7 +53,7 @@ impl<'p> Interpreter<'p, '_> {
         let mut keyed = keyed.into_iter();
         let Some(mut best) = keyed.next() else {
             let default = keywords.and_then(|call| call.default.as_ref());
-            return default.map_or_else(|| fail(location, Problem::Empty(what)), |it| self.eval(it));
+            return default.map_or_else(|| fail(location, ErrorKind::EmptyCollection(what)), |it| self.eval(it));
         };
         for candidate in keyed {
             match candidate.0.compare(&best.0) {

@@ -5,7 +5,6 @@ use super::keywords::{ASSUMPTIONS, Assumption, join_names, look_up};
 use super::lexer::Token;
 use super::mistake::{ErrorKind, SourceLocation, fail};
 use super::parse_sections::SectionParser;
-use super::problem::Problem;
 use super::warning::{Concern, ProgramWarning};
 use crate::model::FailureModel;
 
@@ -65,7 +64,7 @@ impl SectionParser<'_, '_> {
 }
 
 fn reject(location: SourceLocation, message: &str) -> ParseResult<()> {
-    fail(location, Problem::Message(message))
+    fail(location, ErrorKind::message(message))
 }
 
 /// Sets an assumption, and returns whether it had a different value before.
@@ -92,7 +91,7 @@ fn parse_phrase(cursor: &mut Cursor<'_, '_>) -> String {
 fn parse_crash_limit(cursor: &mut Cursor<'_, '_>) -> ParseResult<u8> {
     let location = cursor.location();
     let Ok(count) = u8::try_from(cursor.expect_number()?.0) else {
-        return fail(location, Problem::Message("the number of crashes must be between 0 and 255"));
+        return fail(location, ErrorKind::message("the number of crashes must be between 0 and 255"));
     };
     if !cursor.eat("crashes") {
         cursor.expect("crash")?;

@@ -95,7 +95,7 @@ impl Cursor<'_, '_> {
     pub fn parse_atom(&mut self) -> ParseResult<Expr> {
         let location = self.location();
         let Some(token) = self.peek() else {
-            return fail(location, ErrorKind::Missing { wanted: "a value".to_owned() });
+            return fail(location, ErrorKind::missing("a value"));
         };
         self.next_index += 1;
         let kind = match token {

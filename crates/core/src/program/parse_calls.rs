@@ -8,7 +8,6 @@ use super::keywords::{
 use super::lexer::Token;
 use super::mistake::{ErrorKind, fail};
 use super::parse_atoms::to_target;
-use super::problem::Problem;
 use super::syntax::{CollectionForm, DrawCall, Expr, ExprKind, Local, Name};
 use crate::model::digest_of;
 
@@ -51,7 +50,7 @@ impl Cursor<'_, '_> {
                 (Some(Token::Name(_)), Some(Token::Punct("="))) => self.parse_keyword_argument()?,
                 _ if positional_count(&arguments) < arguments.len() => {
                     let message = "a positional argument can't follow a keyword argument; write it as name=value";
-                    return fail(self.location(), Problem::Message(message));
+                    return fail(self.location(), ErrorKind::message(message));
                 }
                 _ => self.parse_expr()?,
             };
@@ -111,7 +110,7 @@ impl Cursor<'_, '_> {
             // The object appears twice in the result, so nesting these calls would double its size at each level.
             if self.is_nested() {
                 let message = format!("“{}” doesn't return a value; call it on its own line", name.name);
-                return fail(name.location, Problem::Message(&message));
+                return fail(name.location, ErrorKind::Message(message));
             }
             let target = Box::new(to_target(object)?);
             let kind = ExprKind::MutatingMethod(target, MutatingMethod::Replace, vec![Expr { location, kind }]);

@@ -12,7 +12,6 @@ use super::lexer::Token;
 use super::mistake::{ErrorKind, fail};
 use super::parse_handlers::{index_as_u16, shape_of};
 use super::parse_sections::{SectionParser, push_bounded};
-use super::problem::Problem;
 use super::scenario_text::{is_id_character, scenario_body};
 use super::syntax::{Expr, ExprKind, Name, ParameterDeclaration, VariableDeclaration};
 
@@ -172,7 +171,7 @@ impl SectionParser<'_, '_> {
         let id = cursor.expect_name("a scenario ID")?;
         if !id.name.chars().all(is_id_character) {
             let message = "an ID can only contain letters, digits, hyphens, and underscores";
-            return fail(id.location, Problem::Message(message));
+            return fail(id.location, ErrorKind::message(message));
         }
         let title = cursor.expect_quoted()?.name;
         let mut without = Vec::new();

@@ -10,7 +10,6 @@ use super::limits::{MAX_DECLARATIONS, MAX_LINES};
 use super::mistake::{ErrorKind, SourceLocation, fail};
 use super::parse_calls::check_arity;
 use super::parse_sections::{SectionParser, push_bounded};
-use super::problem::Problem;
 use super::requests::parse_signature;
 use super::syntax::{Expr, Handler, Local, Name};
 use super::warning::{Concern, ProgramWarning};
@@ -122,7 +121,7 @@ impl SectionParser<'_, '_> {
         let name = cursor.expect_name("the name of a timer")?;
         if cursor.peek() == Some(Token::Punct("(")) {
             let message = "a timer's key goes in square brackets, as in “on timer expiry[id]:”";
-            return fail(cursor.location(), Problem::Message(message));
+            return fail(cursor.location(), ErrorKind::message(message));
         }
         let mut parameters = if cursor.eat("[") { cursor.parse_locals_until("]")? } else { Vec::new() };
         let key_count = index_as_u16(parameters.len());
@@ -147,7 +146,7 @@ impl SectionParser<'_, '_> {
             Some(first) if !first.has_same_ranges(&signature) => {
                 let line = first.name.location.line;
                 let message = format!("this request's arguments and ranges must match those on line {line}");
-                return fail(signature.name.location, Problem::Message(&message));
+                return fail(signature.name.location, ErrorKind::Message(message));
             }
             Some(_) => {}
         }

@@ -8,7 +8,6 @@ use super::lexer::Token;
 use super::mistake::{ErrorKind, fail};
 use super::parse_sections::{SectionParser, push_bounded};
 use super::picture::{STYLES, meaning_of, parse_placeholders};
-use super::problem::Problem;
 use super::suggestion::nearest_name;
 use super::syntax::{Expr, ExprKind, Name};
 use crate::model::process_parts::{Claim, NetworkLayout, PartSymbol};
@@ -189,7 +188,7 @@ pub fn parse_part(
         let location = expr.location;
         let (argument, value) = named_argument(kind, expr)?;
         if arguments.iter().any(|(known, _)| *known == argument) {
-            return fail(location, Problem::Message("a part takes one text, and each named argument only once"));
+            return fail(location, ErrorKind::message("a part takes one text, and each named argument only once"));
         }
         arguments.push((argument, value));
     }
@@ -201,10 +200,10 @@ pub fn parse_part(
     match kind {
         PartKind::Queue if has(PartArgument::Since) != has(PartArgument::Limit) => {
             let message = "“since” and “limit” go together, as in queue(since=it.sent, limit=timeout)";
-            fail(location, Problem::Message(message))
+            fail(location, ErrorKind::message(message))
         }
         PartKind::Clock if !has(PartArgument::Turn) => {
-            fail(location, Problem::Message("say how long one turn of the hand takes, as in clock(turn=100 ms)"))
+            fail(location, ErrorKind::message("say how long one turn of the hand takes, as in clock(turn=100 ms)"))
         }
         _ => Ok(part),
     }
@@ -225,14 +224,14 @@ fn check_units(cursor: &Cursor<'_, '_>, kind: PartKind) -> ParseResult<()> {
     };
     if (0..).take_while(|at| cursor.peek_at(*at).is_some()).any(is_bare) {
         let message = "a queue's “limit” and a clock's “turn” are times, so add a unit, as in 300 ms";
-        return fail(cursor.location(), Problem::Message(message));
+        return fail(cursor.location(), ErrorKind::message(message));
     }
     Ok(())
 }
 
 pub fn parse_condition(cursor: &mut Cursor<'_, '_>) -> ParseResult<Option<Expr>> {
     if cursor.peek() == Some(Token::Name("if")) {
-        return fail(cursor.location(), Problem::Message("write “when” here instead of “if”"));
+        return fail(cursor.location(), ErrorKind::message("write “when” here instead of “if”"));
     }
     if cursor.eat("when") { cursor.parse_expr().map(Some) } else { Ok(None) }
 }
@@ -243,7 +242,7 @@ fn named_argument(kind: PartKind, expr: Expr) -> ParseResult<(PartArgument, Expr
     let (argument, mut value) = match expr.kind {
         ExprKind::Keyword(name, value) => (meaning_of(&name, "argument", &known)?, *value),
         _ if kind.takes(PartArgument::Text) => (PartArgument::Text, expr),
-        _ => return fail(expr.location, ErrorKind::Missing { wanted: format!("one of {}", join_names(&known)) }),
+        _ => return fail(expr.location, ErrorKind::missing(&format!("one of {}", join_names(&known)))),
     };
     match argument {
         PartArgument::Text | PartArgument::Under => parse_placeholders(&mut value)?,
@@ -267,7 +266,7 @@ fn number_words<T: Copy>(expr: &mut Expr, of: &'static str, table: &[KeywordEntr
             expr.kind = ExprKind::Constant(Datum::Number(index as i64));
             Ok(())
         }
-        _ => fail(expr.location, ErrorKind::Missing { wanted: format!("one of {}", join_names(table)) }),
+        _ => fail(expr.location, ErrorKind::missing(&format!("one of {}", join_names(table)))),
     }
 }
 
@@ -310,7 +309,7 @@ impl SectionParser<'_, '_> {
                     self.parse_group(cursor)?;
                 }
                 if matches!(cursor.peek(), Some(Token::Name(_) | Token::Quoted(_))) {
-                    return fail(cursor.location(), Problem::Message("put a comma between the groups of a layout"));
+                    return fail(cursor.location(), ErrorKind::message("put a comma between the groups of a layout"));
                 }
             }
             _ => {}
@@ -349,7 +348,7 @@ impl SectionParser<'_, '_> {
         cursor.expect("of")?;
         let location = cursor.location();
         let Some(count) = u32::try_from(cursor.expect_number()?.0).ok().filter(|count| *count > 0) else {
-            return fail(location, Problem::Message("a ring has between 1 and 4,294,967,295 positions"));
+            return fail(location, ErrorKind::message("a ring has between 1 and 4,294,967,295 positions"));
         };
         let owner = if cursor.eat("for") { self.parse_members(cursor)? } else { None };
         self.program.layout.layout = NetworkLayout::HashRing(count);

@@ -5,7 +5,6 @@ use std::rc::Rc;
 use super::cursor::{Cursor, ParseResult};
 use super::lexer::{Token, lex_fragment};
 use super::mistake::{ErrorKind, SourceLocation, fail};
-use super::problem::Problem;
 use super::syntax::{Expr, Name, Saying, StatementKind, TextPiece};
 
 /// Parses `"headline" "second line" in "phase" as "label" note "words"`. Only the headline is required.
@@ -45,7 +44,7 @@ pub fn parse_template(quoted: &Name, values: &mut Vec<Expr>) -> ParseResult<Vec<
         };
         let tokens = lex_fragment(&text[open + 1..close], location_at(open + 1))?;
         if tokens.is_empty() {
-            return fail(location_at(close), Problem::Message("expected a value between the braces"));
+            return fail(location_at(close), ErrorKind::message("expected a value between the braces"));
         }
         let mut cursor = Cursor::new(&tokens);
         values.push(cursor.parse_expr()?);

@@ -11,7 +11,6 @@ use super::margin::unindented_lines;
 use super::mistake::{ErrorKind, ProgramError, SourceLocation, fail, sort_and_dedup};
 use super::parse_declarations::VariableSection;
 use super::parse_statements::{BlockParser, start_location};
-use super::problem::Problem;
 use super::suggestion::nearest_name;
 use super::syntax::{Expr, Name, PropertyDeclaration, TemporalOperator};
 use super::warning::{Concern, ProgramWarning};
@@ -169,7 +168,7 @@ impl<'l, 'a> SectionParser<'l, 'a> {
             "phases" => self.parse_phases(cursor),
             "assignment" if matches!(cursor.peek(), Some(Token::Name(_))) => {
                 let message = "this file is an assignment, not a program; open it under Teach, or use “orrery grade”";
-                fail(location, Problem::Message(message))
+                fail(location, ErrorKind::message(message))
             }
             word @ ("processes" | "nodes") => fail(
                 cursor.location(),
@@ -210,7 +209,10 @@ impl<'l, 'a> SectionParser<'l, 'a> {
                     return fail(location, ErrorKind::DefaultOutOfRange);
                 }
                 if self.program.roles.iter().any(|role| role.count_range.is_some()) {
-                    return fail(location, Problem::Message("only one role can have a range; use a fixed number here"));
+                    return fail(
+                        location,
+                        ErrorKind::message("only one role can have a range; use a fixed number here"),
+                    );
                 }
             }
             count = Some(default);
@@ -301,7 +303,7 @@ impl<'l, 'a> SectionParser<'l, 'a> {
         let (condition, condition_text) = if cursor.is_at_end() {
             let mut block_indent = None;
             let Some(line) = self.block_parser.next_in_block(0, &mut block_indent) else {
-                return fail(cursor.location(), ErrorKind::Missing { wanted: "a condition".to_owned() });
+                return fail(cursor.location(), ErrorKind::missing("a condition"));
             };
             self.parse_condition(&mut Cursor::new(&line.tokens))?
         } else {
@@ -340,7 +342,10 @@ impl<'l, 'a> SectionParser<'l, 'a> {
         };
         let initial = if cursor.eat("=") { Some(cursor.expect_number()?.0) } else { None };
         if initial.is_some() && object == ObjectKind::Kv {
-            return fail(name.location, Problem::Message("“kv” can't have an initial value; every key starts as None"));
+            return fail(
+                name.location,
+                ErrorKind::message("“kv” can't have an initial value; every key starts as None"),
+            );
         }
         if self.program.client_object.replace((object, initial, location)).is_some() {
             self.program.warnings.push(ProgramWarning::At(location, Concern::ReplacedClients));

@@ -9,7 +9,6 @@ use super::parse_parts::{PART_KINDS, PartKind, parse_condition, parse_part};
 use super::parse_say::parse_template;
 use super::parse_sections::{SectionParser, push_bounded};
 use super::picture::STYLES;
-use super::problem::Problem;
 use super::suggestion::nearest_name;
 use super::syntax::{Expr, ExprKind, Name};
 use crate::model::state_picture::PartStyle;
@@ -42,7 +41,7 @@ fn parse_column(program: &mut Definition, cursor: &mut Cursor<'_, '_>, owner: Ow
     };
     if is_bare_name && matches!(cursor.peek(), Some(Token::Punct("(" | "[" | "."))) {
         let message = "an expression needs a label, as in “show \"queued\": len(jobs)”";
-        return fail(label.location, Problem::Message(message));
+        return fail(label.location, ErrorKind::message(message));
     }
     let is_about_me = is_bare_name && label.name == "me";
     let mut value = Expr { location: label.location, kind: ExprKind::Name(label.name.clone()) };

@@ -10,7 +10,6 @@ use super::mistake::{ErrorKind, ProgramError, SourceLocation, fail};
 use super::parse_atoms::{is_keyword, to_target};
 use super::parse_say::parse_say;
 use super::picture::parse_draw;
-use super::problem::Problem;
 use super::syntax::{AssignTarget, Expr, ExprKind, Statement, StatementKind, TimerReference};
 
 /// Keywords that are reported when indented, unless the line assigns to a variable of that name. Those of the other
@@ -272,7 +271,7 @@ fn parse_timer_reference(cursor: &mut Cursor<'_, '_>) -> ParseResult<TimerRefere
     let name = cursor.expect_name("the name of a timer")?;
     if cursor.peek() == Some(Token::Punct("(")) {
         let message = "a timer's key goes in square brackets, as in “timer expiry[id] in 1 s”";
-        return fail(cursor.location(), Problem::Message(message));
+        return fail(cursor.location(), ErrorKind::message(message));
     }
     let mut key = None;
     if cursor.eat("[") {
@@ -299,7 +298,7 @@ fn parse_measure(
 ) -> ParseResult<StatementKind> {
     let name = cursor.expect_name("the name of a measure")?;
     if !cursor.eat(sign) {
-        return fail(cursor.location(), ErrorKind::Missing { wanted: format!("“{sign}”") });
+        return fail(cursor.location(), ErrorKind::missing(&format!("“{sign}”")));
     }
     Ok(StatementKind::Measure { name, keyword, measure: 0, value: cursor.parse_expr()? })
 }
@@ -308,7 +307,7 @@ fn parse_measure(
 fn parse_delete(cursor: &mut Cursor<'_, '_>) -> ParseResult<StatementKind> {
     let Expr { location, kind } = cursor.parse_expr()?;
     let ExprKind::Index(object, key) = kind else {
-        return fail(location, Problem::Message("“del” can only delete an entry, as in “del x[key]”"));
+        return fail(location, ErrorKind::message("“del” can only delete an entry, as in “del x[key]”"));
     };
     let kind = ExprKind::MutatingMethod(Box::new(to_target(*object)?), MutatingMethod::Pop, vec![*key]);
     Ok(StatementKind::Call(Expr { location, kind }))

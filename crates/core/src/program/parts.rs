@@ -3,21 +3,21 @@
 use super::datum::Datum;
 use super::interpreter::{EvalResult, Interpreter};
 use super::keywords::KeywordEntry;
-use super::mistake::fail;
+use super::mistake::{ErrorKind, fail};
 use super::parse_parts::{CLAIMS, PartArgument, PartDeclaration, PartKind, PlaceDeclaration, SYMBOLS};
 use super::picture::STYLES;
-use super::problem::{Problem, Wanted};
+use super::problem::Wanted;
 use super::scope::Scope;
 use super::syntax::Expr;
+use crate::model::Set;
 use crate::model::process_parts::{Claim, MAX_CELLS, NetworkLayout, PartForm, PartItem, ProcessPart};
-use crate::model::{Set, digest_of};
 
 impl Scope<'_> {
     /// The first local is `it`, which only the arguments about one item can see.
     pub(super) fn resolve_part(&mut self, part: &mut PartDeclaration) {
         if part.kind == PartKind::Key && !matches!(self.declared.program.layout.layout, NetworkLayout::HashRing(_)) {
             let message = "a key needs a hash ring; add a line such as “layout ring by position of 64”";
-            self.report_if_err(fail(part.value.location, Problem::Message(message)));
+            self.report_if_err(fail(part.value.location, ErrorKind::message(message)));
         }
         self.declare_item();
         for (_, value) in part.arguments.iter_mut().filter(|(argument, _)| *argument <= PartArgument::Claim) {
@@ -255,6 +255,6 @@ fn color_of(value: &Datum) -> Option<u32> {
         Datum::Number(number) => Some(*number as u32),
         Datum::Process(process) => Some(u32::from(process.0)),
         Datum::Symbol(symbol) => Some(u32::from(*symbol)),
-        other => Some(digest_of(other) as u32),
+        other => Some(other.fixed_hash() as u32),
     }
 }

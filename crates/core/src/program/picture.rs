@@ -10,7 +10,7 @@ use super::parse_calls::check_arity;
 use super::parse_handlers::index_as_u16;
 use super::parse_say::parse_template;
 use super::parse_sections::SectionParser;
-use super::problem::{Problem, Wanted};
+use super::problem::Wanted;
 use super::scope::{CodeRegion, Scope};
 use super::suggestion::nearest_name;
 use super::syntax::{Expr, ExprKind, Handler, Name, Statement, StatementKind, Storage, TextPiece};
@@ -118,7 +118,7 @@ pub(super) fn meaning_of<T: Copy>(word: &Name, of: &'static str, table: &[Keywor
 }
 
 fn fail_missing<T>(location: SourceLocation, wanted: &str) -> ParseResult<T> {
-    fail(location, ErrorKind::Missing { wanted: wanted.to_owned() })
+    fail(location, ErrorKind::missing(wanted))
 }
 
 impl SectionParser<'_, '_> {
@@ -127,7 +127,7 @@ impl SectionParser<'_, '_> {
         let title = cursor.expect_quoted()?;
         if title.name.trim().is_empty() || title.name.chars().count() > MAX_TITLE_CHARS {
             let message = format!("the title must be 1 to {MAX_TITLE_CHARS} characters long");
-            return fail(title.location, Problem::Message(&message));
+            return fail(title.location, ErrorKind::Message(message));
         }
         let code = self.parse_body(cursor, Vec::new(), None)?;
         match self.program.picture.replace(PictureDeclaration { kind, title: title.name, code }) {
@@ -171,7 +171,7 @@ impl Scope<'_> {
     pub(super) fn resolve_draw_statement(&mut self, draw: &mut DrawStatement) -> ParseResult<()> {
         let Some(picture) = self.declared.program.picture.as_ref().filter(|_| self.region == CodeRegion::Picture)
         else {
-            return fail(self.location, Problem::Message("“draw” can only be used in the “picture” section"));
+            return fail(self.location, ErrorKind::message("“draw” can only be used in the “picture” section"));
         };
         draw.form = meaning_of(&draw.name, "picture element", Form::all_in(picture.kind))?;
         let (fewest, most) = draw.form.arity();

@@ -6,7 +6,6 @@ use super::definition::{Definition, RequestSignature};
 use super::lexer::Token;
 use super::limits::{MAX_PROCESSES, MAX_REQUEST_ARGUMENTS};
 use super::mistake::{ErrorKind, fail};
-use super::problem::Problem;
 use super::setup::Setup;
 use super::syntax::{Local, Name};
 use crate::model::ProcessId;
@@ -44,7 +43,7 @@ pub fn parse_signature(cursor: &mut Cursor<'_, '_>, name: Name) -> ParseResult<(
             else {
                 let message = "a request is limited to 4 arguments and about 4 billion combinations of values; use \
                                fewer arguments or smaller ranges";
-                return fail(name.location, Problem::Message(message));
+                return fail(name.location, ErrorKind::message(message));
             };
             Some((locals.iter().map(|local| local.name.as_str()).collect::<Vec<_>>().join(", "), 0, max))
         }

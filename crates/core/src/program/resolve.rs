@@ -54,7 +54,7 @@ pub(super) fn resolve_names(program: &mut Definition, hooks: &mut [Hook]) -> Res
         resolver.resolve_handler([CodeRegion::Condition, CodeRegion::Observer], None, &mut hook.code);
     }
     resolver.resolve_top_level_exprs(program);
-    // The pictures come last, because the numbers of the other strings are part of a run's digest.
+    // The pictures come last, so that their strings don't renumber the words, which sets and timers go by.
     if let Some(picture) = &mut program.picture {
         resolver.resolve_handler([CodeRegion::Picture; 2], None, &mut picture.code);
     }
@@ -171,7 +171,7 @@ impl Resolver<'_> {
     }
 
     fn resolve_handlers(&mut self, program: &mut Definition) {
-        // The order decides how indications are numbered, which is part of a run's digest.
+        // The order decides how words are numbered, which sets and the ids of timers go by.
         let rank = |event: Event| match event {
             Event::Start => 0,
             Event::Recover => 1,

@@ -7,7 +7,7 @@ use super::datum::Datum;
 use super::declarations::index_of;
 use super::keywords::{Comparison, foreign_word_hint};
 use super::mistake::{ErrorKind, SourceLocation, fail};
-use super::problem::{Problem, Unresolved};
+use super::problem::Unresolved;
 use super::scope::{CodeRegion, Scope};
 use super::suggestion::nearest_name;
 use super::syntax::{AssignTarget, Comprehension, Expr, ExprKind, Name, Statement, StatementKind, Storage};
@@ -269,12 +269,15 @@ impl Scope<'_> {
                 let Name { name: group, .. } = &group.name;
                 let message =
                     format!("“{group}” is a set of processes; pick one, as in {group}[1], or use “for p in {group}”");
-                return fail(object.location, Problem::Message(&message));
+                return fail(object.location, ErrorKind::Message(message));
             }
             if self.declared.variable_named(Some(*role), &name.name).is_none() {
                 let names = program.variables_of(Some(*role)).map(|variable| variable.declaration.name.name.as_str());
                 let near = nearest_name(&name.name, names);
-                return fail(name.location, Problem::Unresolved { why: Unresolved::NotInRole, name: &name.name, near });
+                return fail(
+                    name.location,
+                    ErrorKind::Unresolved { why: Unresolved::NotInRole, name: name.name.clone(), near },
+                );
             }
         }
         match slot {
@@ -295,14 +298,14 @@ impl Scope<'_> {
         let known = variables.iter().filter(|_| sees_processes).chain(fields).map(String::as_str);
         if fields.is_empty() && !sees_processes {
             let message = format!("unknown field “{name}”; declare it in a record, as in “record Item({name})”");
-            return fail(*location, Problem::Message(&message));
+            return fail(*location, ErrorKind::Message(message));
         }
         let of = if fields.is_empty() { "variable" } else { "variable or field" };
         let near = nearest_name(name, known);
         if sees_processes {
             fail(*location, ErrorKind::UnknownName { of, name: name.clone(), near })
         } else {
-            fail(*location, Problem::Unresolved { why: Unresolved::NotInAnyRecord, name, near })
+            fail(*location, ErrorKind::Unresolved { why: Unresolved::NotInAnyRecord, name: name.clone(), near })
         }
     }
 

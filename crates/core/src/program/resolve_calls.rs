@@ -11,7 +11,7 @@ use super::keywords::{
 use super::mistake::{ErrorKind, SourceLocation, fail};
 use super::parse_calls::{check_arity, drop_last_keyword, positional_count};
 use super::parse_handlers::index_as_u16;
-use super::problem::{Problem, Unresolved};
+use super::problem::Unresolved;
 use super::scope::{CodeRegion, Scope};
 use super::suggestion::nearest_name;
 use super::syntax::{DrawCall, Expr, ExprKind, Local, Name, OrderedCall};
@@ -44,7 +44,7 @@ impl Scope<'_> {
         if name.name == "majority" {
             return match arguments.as_slice() {
                 [Expr { kind: ExprKind::Role(role), .. }] => Ok(ExprKind::MajorityOf(*role)),
-                _ => fail(name.location, Problem::Message("“majority” takes one role, as in “majority(Replica)”")),
+                _ => fail(name.location, ErrorKind::message("“majority” takes one role, as in “majority(Replica)”")),
             };
         }
         let Ok(builtin) = look_up(&name.name, REPLACEABLE_FUNCTIONS) else { return self.fail_unknown_function(name) };
@@ -59,7 +59,7 @@ impl Scope<'_> {
         }
         let program = &self.declared.program;
         if program.functions.iter().any(|function| function.name.name == name) {
-            return fail(location, Problem::Unresolved { why: Unresolved::FunctionOfRole, name: &name, near: None });
+            return fail(location, ErrorKind::Unresolved { why: Unresolved::FunctionOfRole, name, near: None });
         }
         let functions = program.functions.iter().filter(|function| is_visible(function.owner, self.role));
         let own = functions.map(|function| &function.name).chain(program.records.iter().map(|record| &record.name));
@@ -96,7 +96,7 @@ impl Scope<'_> {
                 (Some(value), _) => value,
                 (None, Some(default)) => self.resolve_default(default, callee.location)?,
                 (None, None) => {
-                    return fail(callee.location, Problem::Message(&format!("missing argument “{name}”")));
+                    return fail(callee.location, ErrorKind::Message(format!("missing argument “{name}”")));
                 }
             });
         }
@@ -108,11 +108,11 @@ impl Scope<'_> {
         if self.found.copied_expressions > MAX_COPIED_EXPRESSIONS {
             let message = "too many calls use a large default value (the limit is 200,000 expressions in all), so \
                            make it a constant";
-            return fail(call, Problem::Message(message));
+            return fail(call, ErrorKind::message(message));
         }
         if std::mem::replace(&mut self.in_default, true) {
             let message = "this call is part of a default value, so it must pass every argument explicitly";
-            return fail(call, Problem::Message(message));
+            return fail(call, ErrorKind::message(message));
         }
         let mut default = default.clone();
         self.resolve_expr(&mut default);
@@ -173,7 +173,7 @@ impl Scope<'_> {
     fn resolve_key(&mut self, Expr { location, kind }: Expr) -> ParseResult<(Local, Expr)> {
         let parameter = Local::named(Name { name: KEY_PARAMETER.to_owned(), location });
         let arguments = vec![Expr { location, kind: ExprKind::Name(KEY_PARAMETER.to_owned()) }];
-        let wanted = "a lambda or the name of a function".to_owned();
+        let wanted = "a lambda or the name of a function";
         let (mut parameter, kind) = match kind {
             ExprKind::Lambda(parameter, body) => (parameter, body.kind),
             ExprKind::Name(name) => match look_up(&name, BUILTIN_FUNCTIONS) {
@@ -182,9 +182,9 @@ impl Scope<'_> {
             },
             ExprKind::Field { object, name, .. } => match look_up(&name.name, METHODS) {
                 Ok((Method::Reads(method), 1, _)) => (parameter, ExprKind::ReadMethod(object, method, arguments)),
-                _ => return fail(location, ErrorKind::Missing { wanted }),
+                _ => return fail(location, ErrorKind::missing(wanted)),
             },
-            _ => return fail(location, ErrorKind::Missing { wanted }),
+            _ => return fail(location, ErrorKind::missing(wanted)),
         };
         let (outer_count, mut body) = (self.binding_count(), Expr { location, kind });
         self.declare(&mut parameter);

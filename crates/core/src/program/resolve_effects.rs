@@ -11,7 +11,7 @@ use super::keywords::BuiltinName;
 use super::limits::MAX_DECLARATIONS;
 use super::mistake::{ErrorKind, fail};
 use super::parse_handlers::index_as_u16;
-use super::problem::{Problem, Unresolved};
+use super::problem::Unresolved;
 use super::scope::{CodeRegion, Scope};
 use super::suggestion::nearest_name;
 use super::syntax::{Expr, ExprKind, Name, Saying, StatementKind, TimerReference};
@@ -156,7 +156,7 @@ impl Scope<'_> {
             }
             _ => return Ok(()),
         };
-        fail(location, Problem::Message(&message))
+        fail(location, ErrorKind::Message(message))
     }
 
     /// The index of a counter or a latency. Its first use declares it.
@@ -189,7 +189,7 @@ impl Scope<'_> {
             }
             None => {
                 let near = nearest_name(name, phases());
-                fail(*location, Problem::Unresolved { why: Unresolved::UnlistedPhase, name, near })
+                fail(*location, ErrorKind::Unresolved { why: Unresolved::UnlistedPhase, name: name.clone(), near })
             }
         }
     }

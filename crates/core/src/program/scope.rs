@@ -6,7 +6,7 @@ use super::definition::{MeasureDeclaration, Owner};
 use super::keywords::{BuiltinName, foreign_word_hint};
 use super::mistake::{ErrorKind, ProgramError, SourceLocation, fail};
 use super::parse_handlers::index_as_u16;
-use super::problem::{Problem, Unresolved};
+use super::problem::Unresolved;
 use super::suggestion::nearest_name;
 use super::syntax::{Expr, ExprKind, Local, Name, Storage};
 use super::warning::{Concern, ProgramWarning};
@@ -267,7 +267,7 @@ impl<'d> Scope<'d> {
                 _ => false,
             };
             let message = "a constant can only refer to parameters, rules, roles, and earlier constants";
-            return if is_constant { Ok(kind) } else { fail(location, Problem::Message(message)) };
+            return if is_constant { Ok(kind) } else { fail(location, ErrorKind::message(message)) };
         }
         self.reads_inbox |= matches!(kind, ExprKind::Inbox);
         match kind {
@@ -308,20 +308,17 @@ impl<'d> Scope<'d> {
             let name = name.to_owned();
             return match self.role {
                 _ if self.region.sees_all_processes() => fail(location, ErrorKind::VariableNeedsProcess { name }),
-                Some(_) => fail(
-                    location,
-                    Problem::Unresolved { why: Unresolved::VariableOfOtherRole, name: &name, near: None },
-                ),
-                None => {
-                    fail(location, Problem::Unresolved { why: Unresolved::VariableOfRole, name: &name, near: None })
+                Some(_) => {
+                    fail(location, ErrorKind::Unresolved { why: Unresolved::VariableOfOtherRole, name, near: None })
                 }
+                None => fail(location, ErrorKind::Unresolved { why: Unresolved::VariableOfRole, name, near: None }),
             };
         }
         let locals = self.locals.iter().map(|binding| binding.local.name.as_str());
         let near = nearest_name(name, locals.chain(self.declared.names(self.role)));
         match foreign_word_hint(name) {
             Some(instead) => fail(location, ErrorKind::ForeignWord { word: name.to_owned(), instead }),
-            None => fail(location, Problem::Unresolved { why: Unresolved::Undefined, name, near }),
+            None => fail(location, ErrorKind::Unresolved { why: Unresolved::Undefined, name: name.to_owned(), near }),
         }
     }
 

@@ -8,11 +8,11 @@ use crate::program::definition::{Definition, is_visible};
 use crate::program::interpreter::{Interpreter, Memory};
 use crate::program::limits::{MAX_SUBMISSION_VALUES, MAX_WAITING_EVENTS};
 use crate::program::output::{Input, Output};
-use crate::program::problem::{Capacity, Problem};
+use crate::program::problem::Capacity;
 use crate::program::setup::Setup;
 use crate::program::skipped_sends;
 use crate::program::traced_line::TracedLine;
-use crate::program::{Datum, EvalResult, ProgramError, SourceLocation};
+use crate::program::{Datum, ErrorKind, EvalResult, ProgramError, SourceLocation};
 use crate::sim::HandlerEnv;
 use crate::sim::budget::note_work;
 
@@ -88,7 +88,7 @@ impl<'a> Turn<'a> {
         if self.state.agenda.waiting().len() >= MAX_WAITING_EVENTS {
             let handler = self.program.handlers_for(self.setup.role_of(self.env.me), input.event()).next();
             let location = handler.map_or(SourceLocation::default(), |handler| handler.code.location);
-            let problem = Problem::Exceeded(Capacity::WaitingEvents).into();
+            let problem = ErrorKind::Exceeded(Capacity::WaitingEvents);
             return Err(Box::new(ProgramError { location, problem }));
         }
         self.outcome.waits = true;
@@ -157,7 +157,7 @@ impl<'a> Turn<'a> {
             && self.value_count(&outputs) > MAX_SUBMISSION_VALUES.into()
         {
             let location = SourceLocation { line: first_line.max(1), column: 1, length: 0 };
-            result = Err(Box::new(ProgramError { location, problem: Problem::Exceeded(Capacity::Values).into() }));
+            result = Err(Box::new(ProgramError { location, problem: ErrorKind::Exceeded(Capacity::Values) }));
         }
         self.emit(outputs);
         result

@@ -37,8 +37,7 @@ pub struct ProcessState {
     pub reports: Vec<Report>,
 }
 
-/// Reports and draw counts aren't part of the searched state. Empty parts add nothing to the hash, so that the digests
-/// of saved runs stay valid.
+/// Reports and draw counts aren't part of the searched state. An empty agenda is skipped for speed.
 impl Hash for ProcessState {
     fn hash<H: Hasher>(&self, state: &mut H) {
         (self.me, self.process_count, &self.variables, &self.error).hash(state);
@@ -139,7 +138,7 @@ pub struct PropertySurroundings<'a> {
     pub program: &'a Definition,
     pub setup: &'a Setup,
     pub global: &'a DynGlobalState<'a>,
-    /// This is false for the observer, because its variables are part of the digests of saved runs.
+    /// This is false for the observer, which stops at the first variable of a crashed process that it reads.
     pub sees_survivors: bool,
     /// The last crashed process of which a variable was asked for.
     pub crashed_read: Option<ProcessId>,

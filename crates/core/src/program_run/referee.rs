@@ -14,13 +14,12 @@ use super::process::ProcessState;
 use super::properties::initial_observer_state;
 use super::words::ProgramIndication;
 use crate::model::id::with_process_names;
-use crate::model::{ProcessId, Set, digest_of, fingerprint_of};
+use crate::model::{ProcessId, Set, digest_of};
 use crate::program::assignment::{CRASHED, Occurrence, Specification};
 use crate::program::datum::RecordShape;
 use crate::program::interpreter::{DrawRange, Interpreter, Memory, Surroundings};
 use crate::program::limits::MAX_SUBMISSION_VALUES;
 use crate::program::output::Agenda;
-use crate::program::problem::Problem;
 use crate::program::reach::observed_by;
 use crate::program::setup::Setup;
 use crate::program::syntax::DrawCall;
@@ -65,9 +64,7 @@ impl Memories {
 pub struct Observation {
     rulebook: Rc<Rulebook>,
     memories: Memories,
-    /// Tells states apart. The digest can confuse a record with a list, but saved runs depend on it.
     fingerprint: u64,
-    digest: u64,
     /// The result of [`Observation::truths`], with the steps that it took.
     verdict: OnceCell<(Result<Vec<bool>, String>, u32)>,
 }
@@ -253,9 +250,8 @@ impl Observation {
     fn new(rulebook: &Rc<Rulebook>, memories: Memories) -> Observation {
         // The text of an error can name processes, and their names aren't part of a run.
         let state = (&memories.variables, &memories.counts, &memories.down, memories.error.is_some());
-        let fingerprint = fingerprint_of(&state);
-        let digest = digest_of(&state);
-        Observation { rulebook: rulebook.clone(), memories, fingerprint, digest, verdict: OnceCell::new() }
+        let fingerprint = digest_of(&state);
+        Observation { rulebook: rulebook.clone(), memories, fingerprint, verdict: OnceCell::new() }
     }
 
     pub fn of(ghost: &dyn DynValue) -> Option<&Observation> {
@@ -292,27 +288,21 @@ impl Observation {
 
 /// Whether correct code can run into this error once its numbers or its collections are large enough.
 fn is_exceeded_limit(error: &ErrorKind) -> bool {
-    match error {
+    matches!(
+        error,
         ErrorKind::OutOfFuel
-        | ErrorKind::RecursionLimit
-        | ErrorKind::EndlessRule
-        | ErrorKind::TooManyEffects { .. }
-        | ErrorKind::ValueTooLarge
-        | ErrorKind::Overflow => true,
-        ErrorKind::WrongType { wanted, found } => {
-            matches!(Problem::from_wrong_type(wanted, found), Problem::Exceeded(_))
-        }
-        _ => false,
-    }
+            | ErrorKind::RecursionLimit
+            | ErrorKind::EndlessRule
+            | ErrorKind::TooManyEffects { .. }
+            | ErrorKind::ValueTooLarge
+            | ErrorKind::Overflow
+            | ErrorKind::Exceeded(_)
+    )
 }
 
 impl Referee for Observation {
     fn fingerprint(&self) -> u64 {
         self.fingerprint
-    }
-
-    fn digest(&self) -> u64 {
-        self.digest
     }
 
     fn permissions(&self, process: ProcessId) -> u64 {

@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 
 use super::algorithm::ProgramAlgorithm;
 use super::process::{ObserverState, ProcessState, StoredRecord};
-use crate::model::{Digest, Set, Synchrony, fingerprint_of};
+use crate::model::{Digest, Set, Synchrony, digest_of};
 use crate::program::decisions::Round;
 use crate::program::definition::{Definition, Event, Owner};
 use crate::program::delays::computed_durations;
@@ -71,7 +71,7 @@ impl Hasher<'_> {
         for (_, value) in factors.zip(values).filter(|(factor, _)| relevant.contains(factor)) {
             match &mut self.numbers {
                 Some(numbers) => value.split_numbers(&mut digest, numbers),
-                None => digest.mix(fingerprint_of(value)),
+                None => digest.mix(digest_of(value)),
             }
         }
         digest.value()
@@ -79,7 +79,7 @@ impl Hasher<'_> {
 
     fn message(&mut self, message: &TaggedValues) -> u64 {
         let fields = (0..).map(|index| Factor::Field(message.kind, index));
-        fingerprint_of(&(message.kind, self.values(fields, &message.fields)))
+        digest_of(&(message.kind, self.values(fields, &message.fields)))
     }
 
     fn record(&mut self, role: Owner, values: &[Datum]) -> u64 {
@@ -90,30 +90,30 @@ impl Hasher<'_> {
     fn state(&mut self, state: &ProcessState) -> u64 {
         let program = self.algorithm.program();
         let mut digest = Digest::new();
-        digest.mix(fingerprint_of(&(&state.error, state.is_busy)));
+        digest.mix(digest_of(&(&state.error, state.is_busy)));
         digest.mix(self.values((0..).map(Factor::Variable), &state.variables));
 
         // The tags keep an item of one list from passing for an item of the next.
         for (timer, (_, value)) in state.agenda.timers.iter() {
-            digest.mix(fingerprint_of(&("timer", timer)));
+            digest.mix(digest_of(&("timer", timer)));
             digest.mix(self.values(std::iter::once(Factor::TimerValue(timer.0)), std::slice::from_ref(value)));
         }
         for input in state.agenda.waiting() {
             digest.mix(match input {
-                Input::Message { from, message } => fingerprint_of(&("received", from, self.message(message))),
-                other => fingerprint_of(&("waiting", other)),
+                Input::Message { from, message } => digest_of(&("received", from, self.message(message))),
+                other => digest_of(&("waiting", other)),
             });
         }
         for output in &state.held {
             digest.mix(match output {
-                Output::Send { to, message, .. } => fingerprint_of(&("sent", to, self.message(message))),
+                Output::Send { to, message, .. } => digest_of(&("sent", to, self.message(message))),
                 Output::Store(values) => {
-                    fingerprint_of(&("stored", self.record(self.algorithm.setup.role_of(state.me), values)))
+                    digest_of(&("stored", self.record(self.algorithm.setup.role_of(state.me), values)))
                 }
-                Output::Indicate(_) if program.specification.is_some() => fingerprint_of(output),
-                Output::Indicate(_) if program.client_store.is_some() => fingerprint_of(output),
+                Output::Indicate(_) if program.specification.is_some() => digest_of(output),
+                Output::Indicate(_) if program.client_store.is_some() => digest_of(output),
                 Output::Indicate(_) | Output::Report(_) => continue,
-                other => fingerprint_of(other),
+                other => digest_of(other),
             });
         }
         digest.value()
@@ -143,7 +143,7 @@ impl Relevance for ProgramAlgorithm {
         } else if let Some(StoredRecord { role, values }) = any.downcast_ref() {
             hasher.record(*role, values)
         } else if let Some(ObserverState { variables, error }) = any.downcast_ref() {
-            fingerprint_of(&(error, hasher.values((0..).map(Factor::ObserverVariable), variables)))
+            digest_of(&(error, hasher.values((0..).map(Factor::ObserverVariable), variables)))
         } else {
             // This is the state or a message of a link layer, all of which matters.
             value.fingerprint(None)

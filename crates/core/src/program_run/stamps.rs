@@ -8,7 +8,7 @@ use std::any::Any;
 use std::rc::{Rc, Weak};
 
 use super::process::{ProcessState, stored_value};
-use crate::model::fingerprint_of;
+use crate::model::digest_of;
 use crate::program::Datum;
 use crate::program::definition::Definition;
 use crate::sim::Host;
@@ -31,11 +31,11 @@ impl Stamp {
     fn update(&mut self, index: u16, value: Option<&Datum>) {
         let large = value.filter(|value| value.size() > MAX_HASHED_SIZE).and_then(Datum::downgrade);
         match (&large, &self.large) {
-            (None, _) => self.value = fingerprint_of(&(index, false, value)),
+            (None, _) => self.value = digest_of(&(index, false, value)),
             (Some(new), Some(old)) if new.ptr_eq(old) => {}
             (Some(_), _) => {
                 self.version += 1;
-                self.value = fingerprint_of(&(index, true, self.version));
+                self.value = digest_of(&(index, true, self.version));
             }
         }
         self.large = large;
@@ -87,7 +87,7 @@ impl Stamps {
                 continue;
             }
             let (process, state) = (index as u16, ProcessState::of_host(host));
-            let up = fingerprint_of(&(process, state.is_some()));
+            let up = digest_of(&(process, state.is_some()));
             self.up = self.up.wrapping_sub(known.1).wrapping_add(up);
             *known = (Rc::downgrade(host), up);
             let copies = &mut self.copies[index];

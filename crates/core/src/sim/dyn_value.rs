@@ -5,7 +5,7 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use super::stack;
-use crate::model::{StateHasher, is_for_fingerprint};
+use crate::model::StateHasher;
 
 /// Value whose type the simulator does not know: a state, a message, a stored record, a ghost.
 ///
@@ -39,27 +39,27 @@ impl dyn DynValue {
     }
 
     pub fn digest(&self) -> u64 {
-        self.digest_renamed(None)
+        self.fingerprint(None)
     }
 
-    /// Digest under a renaming of the processes.
-    pub fn digest_renamed(&self, renaming: Option<&[u64]>) -> u64 {
-        let mut hasher = StateHasher::new(renaming);
-        self.print(&mut hasher);
-        hasher.finish()
-    }
-
-    /// The number by which a search recognizes the value.
+    /// The digest under a renaming of the processes, by which a search recognizes the value.
     pub(crate) fn fingerprint(&self, renaming: Option<&[u64]>) -> u64 {
-        let mut hasher = StateHasher::for_fingerprint(renaming);
-        self.print(&mut hasher);
-        hasher.finish()
+        self.hashed_by(StateHasher::new(renaming))
     }
 
-    /// Feeds a hasher the value's fingerprint or its digest, whichever that hasher computes.
+    /// The digest without the fields that can't influence progress.
+    pub(super) fn progress_fingerprint(&self) -> u64 {
+        self.hashed_by(StateHasher::for_progress())
+    }
+
+    /// Feeds the value to a hasher as one word.
     pub(super) fn print_as_word(&self, hasher: &mut StateHasher<'_>) {
-        let word = if is_for_fingerprint(hasher) { self.fingerprint(None) } else { self.digest() };
-        hasher.mix(word);
+        hasher.mix(self.hashed_by(hasher.for_part()));
+    }
+
+    fn hashed_by(&self, mut hasher: StateHasher<'_>) -> u64 {
+        self.print(&mut hasher);
+        hasher.finish()
     }
 
     /// State of the algorithm, without the state of a link layer around it.

@@ -126,8 +126,7 @@ impl World {
         match self.algorithm.relevance() {
             Some(relevance) if relevance.ignores_values() => relevance.digest(value, None),
             Some(_) => value.fingerprint(None),
-            // In Rust, a digest only leaves out fields that safety properties read.
-            None => value.digest(),
+            None => value.progress_fingerprint(),
         }
     }
 

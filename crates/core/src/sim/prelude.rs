@@ -26,7 +26,7 @@ pub use crate::faults::{ByzantineStrategy, EffectFilter, EventPattern, EventPatt
 pub use crate::history::{OperationKind, SequentialSpec};
 pub use crate::links::{CutPolicy, DelayDistribution, LinkAbstraction, LinkOverride, LinkStack, Network, TimingModel};
 pub use crate::model::{
-    Added, Badge, Card, FailureModel, IndicationKind, KeyRing, LinkGuarantee, Log, LogCell, LogEntry, MILLISECOND, Map,
+    Badge, Card, FailureModel, IndicationKind, KeyRing, LinkGuarantee, Log, LogCell, LogEntry, MILLISECOND, Map,
     MessageFamily, MessageId, MessageKind, Parameter, PerProcess, ProcessId, ProcessRange, ProcessSummary,
     PseudocodeLine, QuorumProgress, RangeSet, ReplyVerdict, Role, RoleStyle, SECOND, Set, Synchrony, Time, Unhashed,
     Value, Variable, Variant, VectorEntry, digest_of, line,

@@ -21,8 +21,6 @@ const NEAR_OVERFLOW: Time = Time(MAX_WAIT);
 /// An immutable state of an assignment's observer.
 pub trait Referee: Any {
     fn fingerprint(&self) -> u64;
-    /// The number that stands for this state in the digest of a run.
-    fn digest(&self) -> u64;
     /// A number that is equal for two states that allow the same requests at this process.
     fn permissions(&self, process: ProcessId) -> u64;
     /// Why this request can't be made now.
@@ -49,7 +47,7 @@ impl Eq for Refereed {}
 
 impl Hash for Refereed {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        self.0.digest().hash(state);
+        self.0.fingerprint().hash(state);
     }
 }
 

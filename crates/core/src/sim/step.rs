@@ -47,8 +47,7 @@ pub enum EventKind {
     Corrupted,
     /// A message was damaged by hand.
     Corrupt,
-    /// In a recorded run: an event that no message has caused. It must stay last: digests of released runs include the
-    /// discriminants.
+    /// In a recorded run: an event that no message has caused.
     Local,
 }
 

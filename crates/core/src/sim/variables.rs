@@ -2,7 +2,7 @@
 
 use super::contract::PlanSettings;
 use crate::clocks::{HybridTimestamp, LamportTimestamp, VectorClock};
-use crate::model::{Added, PerProcess, ProcessId, Set, Time, Value, Variable};
+use crate::model::{PerProcess, ProcessId, Set, Time, Value, Variable};
 
 /// Variables of a process, or of its stored record, in the order of the source.
 pub trait Variables {
@@ -159,12 +159,6 @@ impl<T: ToValue> ToValue for Option<T> {
 impl<T: ToValue> ToValue for Vec<T> {
     fn to_value(&self) -> Value {
         Value::List(self.iter().map(T::to_value).collect())
-    }
-}
-
-impl<T: ToValue> ToValue for Added<T> {
-    fn to_value(&self) -> Value {
-        self.0.to_value()
     }
 }
 

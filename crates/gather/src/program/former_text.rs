@@ -24,7 +24,7 @@ pub(super) fn read_all(algorithm: &Algorithm) -> Result<Vec<FormerText>, Error> 
             return Err(Error::new(&file, format!("start this file with \"{CORRECTED}\" and the corrected rule")));
         }
 
-        // A run that ends in an error has that line's number in its digest, so the comments mustn't shift the lines.
+        // These comments are for the catalog, so the program's code is shown and numbered without them.
         let text = text.splitn(corrections.len() + 1, '\n').last().unwrap_or_default();
         all.push(FormerText { rules, text, corrections: corrections.leak() });
     }

@@ -144,7 +144,7 @@ fn a_random_timeout_is_searched_in_a_synchronous_assignment() {
     assert!(grade(&assignment, &changed(program, "19 ms", "21 ms"), "only").is_passed());
 }
 
-/// The digest of a run can't tell these two values apart.
+/// These two values would hash alike if nothing marked the end of a record.
 #[test]
 fn the_observer_doesnt_confuse_a_record_with_a_list() {
     let assignment = own("told != [[[1], False]]", "assumes no failures\n    search 5000 states") + "record Q(a)";

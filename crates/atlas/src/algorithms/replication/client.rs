@@ -64,8 +64,6 @@ pub struct Answer {
 /// Implements the trait `Indication` for a service's enum that has the variants `Begins(Request)`, `Returns(Answer)`
 /// and `Written(Answer)`, so that all services report their clients alike. Each other variant is given as
 /// `pattern => (name, kind, sentence, field = value, …)`.
-///
-/// The three are not an enum of their own inside the service's, because nesting them would change the digests of runs.
 macro_rules! impl_service_indication {
     ($indication:ident {
         $($variant:pat => ($name:literal, $kind:expr, $sentence:expr, $($field:ident = $value:expr),+),)*

@@ -1,50 +1,17 @@
 //! The fixes for runtime errors that come from using a value as Python or JavaScript would.
 
 use crate::program::mistake::ErrorKind;
-use crate::program::problem::{Problem, Wanted};
-
-#[derive(Clone, Copy)]
-enum Type {
-    Nothing,
-    Bool,
-    Number,
-    Process,
-    Word,
-    Record,
-    List,
-    Set,
-    Map,
-}
-
-/// The type of a value in an error. Digests depend on how `Datum::describe` words it, so that is a fixed code.
-fn type_of(description: &str) -> Option<Type> {
-    Some(match description.split(" (").next()? {
-        "None" => Type::Nothing,
-        "True" | "False" => Type::Bool,
-        "a number" => Type::Number,
-        "a process" => Type::Process,
-        "a word" => Type::Word,
-        "a record" => Type::Record,
-        "a list" => Type::List,
-        "a set" => Type::Set,
-        "a map" => Type::Map,
-        _ => return None,
-    })
-}
+use crate::program::problem::{ValueType as Type, Wanted};
 
 const PROCESS_AS_NUMBER: &str = "a process isn't a number, so write number(p) to get its position";
 
 pub fn fix_for(failure: &ErrorKind) -> Option<&'static str> {
     match failure {
-        ErrorKind::InvalidOperands { sign, left, right } => fix_for_operands(sign, type_of(left)?, type_of(right)?),
+        ErrorKind::InvalidOperands { sign, left, right } => fix_for_operands(sign, left.value_type, right.value_type),
         ErrorKind::NeverEqual { left, right } => {
-            let [left, right] = [type_of(left)?, type_of(right)?];
-            fix_for_equality(left, right).or(fix_for_equality(right, left))
+            fix_for_equality(left.value_type, right.value_type).or(fix_for_equality(right.value_type, left.value_type))
         }
-        ErrorKind::WrongType { wanted, found } => match Problem::from_wrong_type(wanted, found) {
-            Problem::WrongType(wanted, found) => fix_for_type(wanted, type_of(found)?),
-            _ => None,
-        },
+        ErrorKind::WrongType { wanted, found } => fix_for_type(*wanted, found.value_type),
         ErrorKind::NoEntry { .. } => Some("test for the key with “in” first, or read it with x.get(key, default)"),
         _ => None,
     }

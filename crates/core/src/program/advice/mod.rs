@@ -12,7 +12,7 @@ use std::cell::Cell;
 
 use self::pattern::{Line, Vocabulary};
 use super::mistake::{ErrorKind, ProgramError};
-use super::problem::{Problem, Unresolved};
+use super::problem::Unresolved;
 
 #[derive(Clone, Copy)]
 struct Advisor {
@@ -107,18 +107,17 @@ fn names_for(line: &Line<'_>, error: &ProgramError) -> &'static [(&'static str, 
     let is_member = matches(". @NAME") || matches("@NAME (");
     match &error.problem {
         // A variable with a letter too many or too few is only misspelled.
-        ErrorKind::UnknownName { of, name, near } if !is_member => {
-            let problem = Problem::from_unknown_name(of, name, None);
-            let is_variable = matches!(problem, Problem::Unresolved { why: Unresolved::Undefined, .. });
+        ErrorKind::Unresolved { why: Unresolved::Undefined, name, near } if !is_member => {
             let name = name.to_lowercase();
             let near = near.as_ref().map(|near| near.to_lowercase());
             let is_misspelled = near.is_some_and(|near| name.starts_with(&near) || near.starts_with(&name));
-            if is_variable && !is_misspelled { names::VARIABLES } else { &[] }
+            if is_misspelled { &[] } else { names::VARIABLES }
         }
+        ErrorKind::UnknownName { .. } | ErrorKind::Unresolved { .. } if !is_member => &[],
         ErrorKind::ForeignWord { .. } if !is_member => names::VARIABLES,
-        ErrorKind::UnknownName { .. } | ErrorKind::ForeignWord { .. } => names::MEMBERS,
+        ErrorKind::UnknownName { .. } | ErrorKind::Unresolved { .. } | ErrorKind::ForeignWord { .. } => names::MEMBERS,
         // The errors about an unknown field and about `majority()` have no kind of their own.
-        ErrorKind::Missing { .. } if is_member => names::MEMBERS,
+        ErrorKind::Message(_) | ErrorKind::Expected { found: None, .. } if is_member => names::MEMBERS,
         ErrorKind::RemoteVariable if matches("me . @NAME") => names::MEMBERS,
         _ => &[],
     }
@@ -132,5 +131,5 @@ fn possible_comment(line: &Line<'_>, error: &ProgramError) -> Option<ProgramErro
         return None;
     }
     let message = format!("{}; if this is a comment, start it with “#” instead of “//”", error.problem);
-    Some(ProgramError { location: error.location, problem: Problem::Message(&message).into() })
+    Some(ProgramError { location: error.location, problem: ErrorKind::Message(message) })
 }

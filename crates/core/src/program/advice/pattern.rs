@@ -6,9 +6,8 @@
 
 use crate::model::Set;
 use crate::program::characters::continues_name;
-use crate::program::mistake::{ProgramError, SourceLocation};
+use crate::program::mistake::{ErrorKind, ProgramError, SourceLocation};
 use crate::program::parse_atoms::is_keyword;
-use crate::program::problem::Problem;
 
 /// The signs of several characters, in any language, each before its prefixes.
 const SIGNS: [&str; 29] = [
@@ -130,7 +129,7 @@ impl<'a> Line<'a> {
             let last = visible.last().unwrap_or(first);
             SourceLocation { line: self.number, column: first.column, length: last.column - first.column + last.length }
         });
-        Some(ProgramError { location, problem: Problem::Message(&message).into() })
+        Some(ProgramError { location, problem: ErrorKind::Message(message) })
     }
 
     /// The piece for each item. Every stretch between two `…` takes its earliest match, so nothing is tried twice.

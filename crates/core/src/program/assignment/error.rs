@@ -3,7 +3,6 @@
 use thiserror::Error;
 
 use crate::program::limits::MAX_ERRORS;
-use crate::program::problem::Problem;
 use crate::program::{ErrorKind, ProgramError, SourceLocation};
 
 /// The file that an error is in.
@@ -79,7 +78,7 @@ impl From<AssignmentError> for ProgramError {
     fn from(error: AssignmentError) -> ProgramError {
         let problem = match error.problem {
             AssignmentProblem::Language(problem) => problem,
-            other => Problem::Message(&other.to_string()).into(),
+            other => ErrorKind::Message(other.to_string()),
         };
         ProgramError { location: error.location, problem }
     }

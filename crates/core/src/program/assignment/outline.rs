@@ -8,7 +8,6 @@ use crate::program::definition::Definition;
 use crate::program::margin::unindented_lines;
 use crate::program::mistake::{ErrorKind, ProgramError, SourceLocation, fail};
 use crate::program::parse_sections::{parse, push_bounded};
-use crate::program::problem::Problem;
 use crate::program::scenario_text::continues_scenario;
 use crate::program::syntax::{Assumptions, Name};
 
@@ -24,7 +23,7 @@ enum Section {
 }
 
 pub fn missing<T>(location: SourceLocation, wanted: &str, advice: Option<&str>) -> ParseResult<T> {
-    fail(location, Problem::Expected { wanted, found: None, advice })
+    fail(location, ErrorKind::expected(wanted, None, advice))
 }
 
 pub fn keyword_of(line: &str) -> &str {
@@ -60,7 +59,7 @@ impl Specification {
             "assignment" => {
                 let (id, title, rest) = read_header(location, line)?;
                 if !self.id.is_empty() || !is_blank(rest) {
-                    return fail(location, Problem::Message("an assignment can have only one ID and one title"));
+                    return fail(location, ErrorKind::message("an assignment can have only one ID and one title"));
                 }
                 (self.id, self.definition.name) = (id.name, title);
                 Ok(Section::Code)
@@ -88,7 +87,7 @@ impl Specification {
             }
             "starter" => {
                 let message = "“starter:” must appear only once, with its code on indented lines below it";
-                fail(location, Problem::Message(message))
+                fail(location, ErrorKind::message(message))
             }
             _ => Ok(Section::Code),
         }
@@ -104,10 +103,10 @@ fn read_header(location: SourceLocation, line: &str) -> ParseResult<(Name, Strin
     };
     let is_allowed = |letter: char| letter.is_ascii_alphanumeric() || "-_".contains(letter);
     if !(1..=MAX_ID_CHARS).contains(&id.len()) || !id.chars().all(is_allowed) {
-        return fail(location, Problem::Message("the ID must be 1 to 40 letters, digits, hyphens, or underscores"));
+        return fail(location, ErrorKind::message("the ID must be 1 to 40 letters, digits, hyphens, or underscores"));
     }
     if !(1..=MAX_TITLE_CHARS).contains(&title.chars().count()) || title.contains(char::is_control) {
-        return fail(location, Problem::Message("the title must consist of 1 to 80 printable characters"));
+        return fail(location, ErrorKind::message("the title must consist of 1 to 80 printable characters"));
     }
     Ok((Name { name: id.to_owned(), location }, title.to_owned(), rest))
 }

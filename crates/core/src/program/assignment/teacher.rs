@@ -13,7 +13,6 @@ use crate::program::mistake::{ErrorKind, ProgramError, SourceLocation, fail};
 use crate::program::parse_calls::check_arity;
 use crate::program::parse_handlers::index_as_u16;
 use crate::program::parse_sections::{SectionParser, push_bounded};
-use crate::program::problem::Problem;
 use crate::program::requests::parse_signature;
 use crate::program::resolve::resolve_names;
 use crate::program::scenario_text::{charts_header, header_line, playground_header};
@@ -64,7 +63,7 @@ pub fn parse_specification(text: &str) -> Result<Specification, Vec<ProgramError
         parser.sections.block_parser.report(error.location, error.problem);
     }
     if let Some(line) = header_line(&parser.sections.source_lines, playground_header) {
-        let problem = Problem::Message("an assignment has no playground; remove this section");
+        let problem = ErrorKind::message("an assignment has no playground; remove this section");
         parser.sections.block_parser.report(start_of_line(line), problem.into());
     }
     let TeacherParser { sections, mut specification, .. } = parser;
@@ -162,7 +161,7 @@ impl TeacherParser<'_, '_> {
         push_bounded(&mut self.sections.program.roles, role, cursor.start_location())?;
         if !cursor.is_at_end() {
             let message = "a role in an assignment has no body; remove the rest of this line";
-            return fail(cursor.location(), Problem::Message(message));
+            return fail(cursor.location(), ErrorKind::message(message));
         }
         Ok(())
     }
@@ -320,7 +319,7 @@ impl TeacherParser<'_, '_> {
         let mut tokens = lines.iter().flat_map(|line| &line.tokens);
         if let Some((_, location)) = tokens.find(|(token, _)| *token == Token::Name("now")) {
             let message = "an assignment can't use “now”; it can only check the order of events, not their times";
-            return fail(*location, Problem::Message(message));
+            return fail(*location, ErrorKind::message(message));
         }
         let message = if specification.id.is_empty() {
             "the assignment has no title line; add one, such as: assignment my-id \"My title\""
@@ -331,6 +330,6 @@ impl TeacherParser<'_, '_> {
         } else {
             return Ok(());
         };
-        fail(start_of_line(1), Problem::Message(message))
+        fail(start_of_line(1), ErrorKind::message(message))
     }
 }

@@ -1,7 +1,6 @@
 //! Tests of the language as a whole.
 
 mod bounds;
-mod digests;
 mod nasty;
 mod sentences;
 mod support;

@@ -2,6 +2,7 @@
 
 use super::support::Process;
 use crate::model::digest_of;
+use crate::program::output::Output;
 use crate::program::{Datum, parse_definition};
 
 /// Value of an expression at A among three processes, or its error message.
@@ -83,9 +84,8 @@ fn statements_mutate_collections_as_in_python() {
 }
 
 #[test]
-fn equal_values_have_equal_digests_on_every_machine() {
+fn equal_values_have_equal_digests() {
     let process = Process::start("state:\n    x = {A: [1, (2, B)], C: {}}\n    y: a | b\n").expect("it starts");
-    assert_eq!(digest_of(&process.variables), 16_650_648_630_785_316_050);
     let again = Process::start("state:\n    x = {C: {}, A: [1] + [(2, B)]}\n    y: a | b\n").expect("it starts");
     assert_eq!(digest_of(&process.variables), digest_of(&again.variables));
     assert_ne!(digest_of(&Datum::Number(1)), digest_of(&Datum::Symbol(1)));
@@ -103,4 +103,15 @@ fn unread_locals_and_unsent_messages_cause_warnings() {
             "line 7, column 4: HELLO is never sent"
         ]
     );
+}
+
+/// Links and files name a timer by its id.
+#[test]
+fn the_id_of_a_timer_with_a_key_never_changes() {
+    let text = "language 2\nrecord Pair(left, right)\nstate:\n    phase: idle | held\non start:\n    \
+                for key in [True, -7, B, held, [], (1, C), {2, 3}, {A: [None]}, Pair(1, [2])]:\n        \
+                timer t[key] in 1 ms\non timer t[key]: pass\n";
+    let id = |output: &Output| if let Output::SetTimer { timer, .. } = output { Some(*timer) } else { None };
+    let ids: Vec<u32> = Process::start(text).expect("it starts").effects.iter().filter_map(id).collect();
+    assert_eq!(ids, [43638528, 876915712, 806226176, 534752768, 944226048, 365990400, 465995520, 32150784, 442652416]);
 }

@@ -78,7 +78,7 @@ impl History {
     }
 
     fn fingerprint(&self, renaming: Option<&[u64]>) -> u64 {
-        let mut hasher = StateHasher::for_fingerprint(renaming);
+        let mut hasher = StateHasher::new(renaming);
         self.hash(&mut hasher);
         hasher.finish()
     }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::Members;
 use super::operation::Rows;
 use super::transactions::Transaction;
-use crate::model::{Set, fingerprint_of};
+use crate::model::{Set, digest_of};
 use crate::program::client_store::Verb;
 
 /// The most rows and operations that one search may visit. The problem is NP-complete.
@@ -38,7 +38,7 @@ impl Search<'_> {
         if placed.includes(self.committed) {
             return Some(true);
         }
-        if !self.visited.insert(fingerprint_of(&(placed, rows))) {
+        if !self.visited.insert(digest_of(&(placed, rows))) {
             return Some(false);
         }
         for wants_writer in [false, true] {

@@ -2,7 +2,7 @@
 
 use super::{Ctx, Message, Timer, TransactionId, Versions, Y, label, now_interval, reason};
 use crate::sim::prelude::*;
-use orrery_core::internal::Undigested;
+use orrery_core::internal::SafetyOnly;
 
 /// A shard's variables.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -17,9 +17,9 @@ pub struct Shard {
     /// Reads (client, number, timestamp) that wait until nothing can be written at their timestamp any more.
     pub(super) waiting_reads: Vec<(ProcessId, u32, u64)>,
     /// For the properties only: the greatest timestamp of an answered read.
-    pub(super) max_read_timestamp: Undigested<u64>,
+    pub(super) max_read_timestamp: SafetyOnly<u64>,
     /// For the properties only: timestamp of a write that an answered read should have seen.
-    pub(super) missed_write: Undigested<Option<u64>>,
+    pub(super) missed_write: SafetyOnly<Option<u64>>,
 }
 
 /// A transaction that writes here.
@@ -135,7 +135,7 @@ impl Shard {
 
     fn apply(&mut self, write: &PendingWrite, at: u64, ctx: &mut Ctx<'_>) {
         if at <= self.max_read_timestamp.0 {
-            self.missed_write = Undigested(Some(at));
+            self.missed_write = SafetyOnly(Some(at));
         }
         self.versions.add(at, write.value);
         self.last = self.last.max(at);

@@ -14,7 +14,7 @@ pub struct Ghost {
     reversal: Option<(Transaction, ProcessId)>,
     latest_commit: Option<(Transaction, ProcessId)>,
     /// The first transaction that was aborted although every participant's yes had arrived.
-    needless_abort: Added<Option<Transaction>>,
+    needless_abort: Option<Transaction>,
 }
 
 impl Ghost {
@@ -28,7 +28,7 @@ impl Ghost {
                 if let (TwoPhaseCommit::Coordinator(coordinator), Outcome::Abort) = (state, outcome)
                     && coordinator.has_every_yes(transaction)
                 {
-                    self.needless_abort.0.get_or_insert(transaction);
+                    self.needless_abort.get_or_insert(transaction);
                 }
                 self.record_decision(transaction, process, outcome);
             }
@@ -125,7 +125,7 @@ fn commit_validity(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn abort_validity(view: &Global<'_>) -> Option<Violation> {
-    let transaction = view.ghost().needless_abort.0?;
+    let transaction = view.ghost().needless_abort?;
     let sentence = format!("{COORDINATOR} aborted transaction {transaction} even though every participant voted yes");
     Some(Violation { process: Some(COORDINATOR), variable: "log", sentence })
 }

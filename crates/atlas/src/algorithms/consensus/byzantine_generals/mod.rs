@@ -49,13 +49,13 @@ pub struct General {
     decision: Option<Order>,
     /// Its decision in each earlier repetition of the algorithm.
     #[variable(skip)]
-    earlier_decisions: Added<Vec<Order>>,
+    earlier_decisions: Vec<Order>,
     /// At the commander: the order for every later round 1, if it has replaced the one in the settings.
     #[variable(each = repetition::standing_order_variable)]
-    standing_order: Added<Option<Order>>,
+    standing_order: Option<Order>,
     /// At the commander: the standing order when the latest round 1 began.
     #[variable(skip)]
-    given_order: Added<Option<Order>>,
+    given_order: Option<Order>,
 }
 
 /// `ORDER(π, v)`: along the path π the order is v.
@@ -63,7 +63,7 @@ pub struct General {
 pub struct Message {
     path: Path,
     order: Order,
-    repetition: Added<u32>,
+    repetition: u32,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Timer)]
@@ -197,9 +197,9 @@ impl General {
             round,
             orders: Map::new(),
             decision: None,
-            earlier_decisions: Added::default(),
-            standing_order: Added(None),
-            given_order: Added(None),
+            earlier_decisions: Vec::new(),
+            standing_order: None,
+            given_order: None,
         }
     }
 

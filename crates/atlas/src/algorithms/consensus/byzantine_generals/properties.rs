@@ -32,8 +32,8 @@ type Global<'a> = GlobalState<'a, General>;
 /// The repetition that the properties are about: the one in which a general has just decided, or else the latest.
 fn repetition(view: &Global<'_>) -> u32 {
     match view.touched() {
-        Some((_, general)) if general.decision.is_some() => *general.repetition(),
-        _ => view.live().map(|(_, general)| *general.repetition()).fold(0, u32::max),
+        Some((_, general)) if general.decision.is_some() => general.repetition(),
+        _ => view.live().map(|(_, general)| general.repetition()).fold(0, u32::max),
     }
 }
 

@@ -7,8 +7,8 @@ use crate::sim::ProcessStep;
 
 impl General {
     /// The number of times that it has started over.
-    pub(super) fn repetition(&self) -> Added<u32> {
-        Added(self.earlier_decisions.len() as u32)
+    pub(super) fn repetition(&self) -> u32 {
+        self.earlier_decisions.len() as u32
     }
 
     pub(super) fn start_over(&mut self, decision: Order, ctx: &mut Context<'_, Self>) {
@@ -25,7 +25,7 @@ impl General {
     }
 
     pub(super) fn decision_in(&self, repetition: u32) -> Option<Order> {
-        if repetition == *self.repetition() {
+        if repetition == self.repetition() {
             self.decision
         } else {
             self.earlier_decisions.get(repetition as usize).copied()
@@ -45,7 +45,7 @@ impl AddedRequest for General {
         if let Some(reason) = self.added_refusal(ctx.options()) {
             return ctx.ignore(reason);
         }
-        *self.standing_order = Some(if values == [1] { Order::Attack } else { Order::Retreat });
+        self.standing_order = Some(if values == [1] { Order::Attack } else { Order::Retreat });
     }
 
     fn added_refusal(&self, options: &Options) -> Option<&'static str> {
@@ -61,6 +61,6 @@ impl AddedRequest for General {
     }
 }
 
-pub(super) fn standing_order_variable(order: &Added<Option<Order>>) -> Vec<(&'static str, Value)> {
+pub(super) fn standing_order_variable(order: &Option<Order>) -> Vec<(&'static str, Value)> {
     order.iter().map(|order| ("next order", order.label().into())).collect()
 }

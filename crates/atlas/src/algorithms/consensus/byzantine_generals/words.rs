@@ -63,7 +63,7 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
 }
 
 pub fn new_order(commander: &General) -> Option<Narration> {
-    let order = commander.standing_order.0?.label();
+    let order = commander.standing_order?.label();
     let narration = Narration::new(
         format!("{COMMANDER} plans to give the order to {order} the next time round 1 begins."),
         "The generals keep to a fixed schedule, so that a lieutenant can tell when an order is missing.",

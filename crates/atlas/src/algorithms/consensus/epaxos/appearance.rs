@@ -99,7 +99,7 @@ pub(super) fn replies_needed(attempt: &Attempt, replica_count: u16) -> u16 {
     if may_be_fast { fast_quorum(replica_count) } else { replica_count / 2 + 1 }
 }
 
-/// Dependencies in a few words: “A.1 and B.1”. The ghost hashes this text, so changing it changes run digests.
+/// Dependencies in a few words: “A.1 and B.1”.
 pub(super) fn dependencies_text(proposal: &Proposal) -> String {
     match proposal.deps.len() {
         0 => "nothing".to_owned(),

@@ -149,7 +149,7 @@ impl EPaxos {
     }
 
     fn begin_pre_accept(&mut self, instance: Instance, ballot: Ballot, command: Command, ctx: &mut Ctx<'_>) {
-        let is_latest_only = Added(ctx.options().latest_only);
+        let is_latest_only = ctx.options().latest_only;
         let proposal = self.with_conflicts(instance, Proposal { command, seq: 1, deps: Rc::default(), is_latest_only });
         let vote = Vote { ballot, status: Status::PreAcceptedUnchanged, proposal: proposal.clone() };
         self.cast_vote(instance, vote.clone(), ctx);
@@ -159,7 +159,7 @@ impl EPaxos {
 
     /// The proposal, placed after every conflicting command that this replica knows.
     fn with_conflicts(&self, instance: Instance, mut proposal: Proposal) -> Proposal {
-        if *proposal.is_latest_only {
+        if proposal.is_latest_only {
             return self.with_latest_conflicts(instance, proposal);
         }
         let proposed = proposal.deps.clone();
@@ -253,7 +253,7 @@ impl EPaxos {
         self.stop_leading(instance, ctx);
         // Whatever a committed command depends on has to be committed too, by recovery if need be.
         for &Instance { number: listed, leader } in proposal.deps.iter() {
-            let first = if *proposal.is_latest_only { 1 } else { listed };
+            let first = if proposal.is_latest_only { 1 } else { listed };
             for number in first.max(self.done.first_missing(leader))..=listed {
                 self.record_mut(Instance { number, leader });
             }

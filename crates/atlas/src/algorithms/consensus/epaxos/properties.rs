@@ -35,7 +35,7 @@ struct InstanceHistory {
     earlier_conflicts: Rc<Set<Instance>>,
     /// Replaces `earlier_conflicts` if only the latest dependencies are listed: the ranges of all instances that were
     /// committed then.
-    earlier_commits: Added<Rc<Set<(ProcessId, u32, u32)>>>,
+    earlier_commits: Rc<Set<(ProcessId, u32, u32)>>,
     /// First commit, and where it took place.
     first_commit: Option<(ProcessId, Proposal)>,
     /// First replica that executed it, and the number of conflicting commands that it had executed before.
@@ -47,22 +47,19 @@ struct InstanceHistory {
 struct ObservedViolation {
     process: ProcessId,
     other: ProcessId,
-    /// This feeds run digests, so it can't be reworded.
     sentence: String,
-    /// Sentence to show instead, if any.
-    shown: Unhashed<Option<String>>,
 }
 
 impl Ghost {
     pub(super) fn observe(&mut self, process: ProcessId, state: &EPaxos, indication: &Indication) {
         match *indication {
             Indication::Proposed { instance, command }
-                if state.vote(instance).is_some_and(|vote| *vote.proposal.is_latest_only) =>
+                if state.vote(instance).is_some_and(|vote| vote.proposal.is_latest_only) =>
             {
                 let earlier = ranges_of(&self.index.committed).iter().copied().collect();
                 let history = self.history_mut(instance);
                 history.proposed = command;
-                history.earlier_commits = Added(Rc::new(earlier));
+                history.earlier_commits = Rc::new(earlier);
             }
             Indication::Proposed { instance, command } => {
                 let earlier = self.committed_conflicts(command).map(|(other, _)| other).collect();
@@ -88,26 +85,16 @@ impl Ghost {
     }
 
     fn observe_commit(&mut self, process: ProcessId, instance: Instance, proposal: &Proposal) {
-        let violation = |other, sentence| Some(ObservedViolation { process, other, sentence, shown: Unhashed(None) });
         let (other, first_proposal) =
             self.history_mut(instance).first_commit.get_or_insert_with(|| (process, proposal.clone())).clone();
         if first_proposal != *proposal {
-            let sentence = if first_proposal.deps == proposal.deps {
-                format!("{other} and {process} commit {instance} with different commands or sequence numbers")
-            } else {
-                format!(
-                    "{other} commits {instance} after {}, {process} after {}",
-                    dependencies_text(&first_proposal),
-                    dependencies_text(proposal)
-                )
-            };
-            self.agreement_violation = violation(other, sentence);
+            let sentence = disagreement(instance, (other, &first_proposal), (process, proposal));
+            self.agreement_violation = Some(ObservedViolation { process, other, sentence });
         }
         if ![Command::NoOp, self.history_mut(instance).proposed].contains(&proposal.command) {
             let command = proposal.command;
-            let sentence = format!("{command} was not proposed as {instance}");
-            let shown = Unhashed(Some(format!("{command} was committed in {instance} but was never proposed there")));
-            self.validity_violation = Some(ObservedViolation { process, other: process, sentence, shown });
+            let sentence = format!("{command} was committed in {instance} but was never proposed there");
+            self.validity_violation = Some(ObservedViolation { process, other: process, sentence });
         }
         if self.index.committed.insert((instance.leader, instance.number))
             && let Some(key) = proposal.command.key()
@@ -115,9 +102,8 @@ impl Ghost {
             self.index.writes.get_or_insert_with((instance.leader, key), Set::new).insert(instance);
         }
         if let Some(rival) = self.first_unordered(instance, &first_proposal) {
-            let sentence = format!("neither of {rival} and {instance} depends on the other");
-            let shown = Unhashed(Some(format!("{rival} and {instance} conflict, but neither depends on the other")));
-            self.visibility_violation = Some(ObservedViolation { process, other: process, sentence, shown });
+            let sentence = format!("{rival} and {instance} conflict, but neither depends on the other");
+            self.visibility_violation = Some(ObservedViolation { process, other: process, sentence });
         }
     }
 
@@ -172,13 +158,11 @@ impl Ghost {
             state.executed.iter().rev().copied().take_while(|other| *other != instance).collect();
         later.push(instance);
         if let Some(earlier) = self.first_overtaken(state, instance, &later) {
-            let sentence =
-                format!("{process} executes {instance} before {earlier}, which was committed before {instance} began");
-            let shown = Unhashed(Some(format!(
+            let sentence = format!(
                 "{process} executed {instance} before {earlier}, but {earlier} was already committed when \
                  {instance} started"
-            )));
-            self.real_time_violation = Some(ObservedViolation { process, other: process, sentence, shown });
+            );
+            self.real_time_violation = Some(ObservedViolation { process, other: process, sentence });
         }
 
         // Compare it with the writes that were first executed at the same index.
@@ -192,11 +176,10 @@ impl Ghost {
                 && rival != instance
                 && history.proposed.conflicts_with(command)
             {
-                let sentence = format!("{other} executes {rival} first, {process} executes {instance} first");
-                let shown = Unhashed(Some(format!(
+                let sentence = format!(
                     "{other} executed {rival} as the next write to a key, but {process} executed {instance} instead"
-                )));
-                self.consistency_violation.get_or_insert(ObservedViolation { process, other, sentence, shown });
+                );
+                self.consistency_violation.get_or_insert(ObservedViolation { process, other, sentence });
             }
         }
         if self.history_mut(instance).first_execution.get_or_insert((process, index)).1 == index {
@@ -211,7 +194,7 @@ pub fn all() -> &'static [Property<EPaxos>] {
             Property::<EPaxos>::always(
                 "agreement",
                 "All replicas that commit an instance agree on its command, dependencies, and sequence number.",
-                agreement,
+                |view| to_violation(view.ghost().agreement_violation.as_ref(), "cmds"),
             )
             .with_label("replicas agree on each instance")
             .under(Synchrony::Asynchronous, FailureModel::CrashRecovery)
@@ -256,34 +239,37 @@ pub fn all() -> &'static [Property<EPaxos>] {
     }
 }
 
-/// The recorded sentence feeds run digests and can't be reworded, so the one to show is built from the state.
-fn agreement(view: &GlobalState<'_, EPaxos>) -> Option<Violation> {
-    let observed = view.ghost().agreement_violation.as_ref()?;
-    let sentence = dependency_mismatch(view, observed.process).unwrap_or_else(|| observed.sentence.clone());
-    Some(Violation { process: Some(observed.process), variable: "cmds", sentence })
-}
-
-/// Names a dependency on which `process` disagrees with the first replica that committed the same instance.
-fn dependency_mismatch(view: &GlobalState<'_, EPaxos>, process: ProcessId) -> Option<String> {
-    let (_, replica) = view.live().find(|(id, _)| *id == process)?;
-    view.ghost().instances.iter().find_map(|(&instance, history)| {
-        let (other, first) = history.first_commit.as_ref()?;
-        let own = replica.committed_proposal(instance)?;
-        let mut dependencies = first.deps.iter().chain(own.deps.iter()).copied();
-        let disputed = dependencies.find(|dependency| first.depends_on(*dependency) != own.depends_on(*dependency))?;
-        let (with, without) = if own.depends_on(disputed) { (process, *other) } else { (*other, process) };
-        Some(format!(
-            "{with} commits {instance} with a dependency on {disputed}, but {without} commits it without \
-             that dependency"
-        ))
-    })
+/// Says how two commits of an instance differ, if possible by naming a dependency that only one of them has.
+fn disagreement(
+    instance: Instance,
+    (other, first): (ProcessId, &Proposal),
+    (process, own): (ProcessId, &Proposal),
+) -> String {
+    let mut dependencies = first.deps.iter().chain(own.deps.iter()).copied();
+    match dependencies.find(|dependency| first.depends_on(*dependency) != own.depends_on(*dependency)) {
+        Some(disputed) => {
+            let (with, without) = if own.depends_on(disputed) { (process, other) } else { (other, process) };
+            format!(
+                "{with} commits {instance} with a dependency on {disputed}, but {without} commits it without \
+                 that dependency"
+            )
+        }
+        None if first.deps == own.deps => {
+            format!("{other} and {process} commit {instance} with different commands or sequence numbers")
+        }
+        None => format!(
+            "{other} commits {instance} after {}, but {process} commits it after {}",
+            dependencies_text(first),
+            dependencies_text(own)
+        ),
+    }
 }
 
 fn to_violation(violation: Option<&ObservedViolation>, variable: &'static str) -> Option<Violation> {
     violation.map(|violation| Violation {
         process: Some(violation.process),
         variable,
-        sentence: violation.shown.as_ref().unwrap_or(&violation.sentence).clone(),
+        sentence: violation.sentence.clone(),
     })
 }
 

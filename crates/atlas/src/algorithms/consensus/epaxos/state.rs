@@ -46,13 +46,13 @@ pub struct Proposal {
     /// Dependencies: instances with conflicting commands. They are shared, because each vote stores a copy of all records.
     pub(super) deps: Rc<Set<Instance>>,
     /// Whether `deps` has at most one instance of each leader, which also stands for that leader's earlier conflicts.
-    pub(super) is_latest_only: Added<bool>,
+    pub(super) is_latest_only: bool,
 }
 
 impl Proposal {
     /// The number up to which this leader's conflicting instances are dependencies even if they aren't listed.
     pub(super) fn implied_up_to(&self, leader: ProcessId) -> u32 {
-        if !*self.is_latest_only {
+        if !self.is_latest_only {
             return 0;
         }
         self.deps.iter().find(|listed| listed.leader == leader).map_or(0, |listed| listed.number)
@@ -66,7 +66,7 @@ impl Proposal {
     pub(super) fn add_dependency(&mut self, conflict: Instance) {
         if !self.depends_on(conflict) {
             let deps = Rc::make_mut(&mut self.deps);
-            if *self.is_latest_only {
+            if self.is_latest_only {
                 deps.retain(|listed| listed.leader != conflict.leader);
             }
             deps.insert(conflict);

@@ -264,7 +264,7 @@ fn execution(step: &Step<'_>, instance: Instance) -> String {
 fn uncommitted_instance(step: &Step<'_>, instance: Instance, missing: Instance) -> String {
     let me = step.me;
     let has_executed = step.after.has_executed(instance);
-    let omits_missing = |proposal: &&Proposal| *proposal.is_latest_only && !proposal.deps.contains(&missing);
+    let omits_missing = |proposal: &&Proposal| proposal.is_latest_only && !proposal.deps.contains(&missing);
     let Some(proposal) = step.after.committed_proposal(instance).filter(omits_missing) else {
         return if has_executed {
             format!("In this run, {me} executes {instance} without waiting for its dependency {missing}.")

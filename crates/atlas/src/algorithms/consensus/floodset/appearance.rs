@@ -41,7 +41,7 @@ impl Appearance for FloodSet {
 
         // Every input has its own place, so that a value that hasn't arrived leaves a hole.
         let mut inputs: Set<u32> = ProcessId::all(env.process_count).map(|it| initial_value(it, options)).collect();
-        if *self.repetition > 0 {
+        if self.repetition > 0 {
             inputs = Set::new();
         }
         inputs.extend(self.values.iter().copied());
@@ -81,6 +81,6 @@ impl Appearance for FloodSet {
     }
 }
 
-pub(super) fn next_input_variable(input: &Added<Option<u32>>) -> Vec<(&'static str, Value)> {
+pub(super) fn next_input_variable(input: &Option<u32>) -> Vec<(&'static str, Value)> {
     input.iter().map(|input| ("next input", input.to_value())).collect()
 }

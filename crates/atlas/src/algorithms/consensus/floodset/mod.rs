@@ -32,10 +32,10 @@ pub struct FloodSet {
     decided: Option<u32>,
     /// The number of times that it has started over.
     #[variable(skip)]
-    repetition: Added<u32>,
+    repetition: u32,
     /// Its input for every later round 1, if that has replaced the one in the settings.
     #[variable(each = appearance::next_input_variable)]
-    next_input: Added<Option<u32>>,
+    next_input: Option<u32>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
@@ -44,7 +44,7 @@ pub struct Message {
     round: u32,
     values: Set<u32>,
     #[field(skip)]
-    repetition: Added<u32>,
+    repetition: u32,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Timer)]
@@ -156,7 +156,7 @@ impl Algorithm for FloodSet {
     }
 
     fn observe(ghost: &mut Ghost, process: ProcessId, state: &Self, Decision(value): &Decision) {
-        ghost.observe(*state.repetition, process, *value);
+        ghost.observe(state.repetition, process, *value);
     }
 
     fn watch(view: &GlobalState<'_, Self>) -> Option<Ghost> {
@@ -176,7 +176,7 @@ impl AddedRequest for FloodSet {
         if let Some(reason) = self.added_refusal(ctx.options()) {
             return ctx.ignore(reason);
         }
-        *self.next_input = values.first().copied();
+        self.next_input = values.first().copied();
         self.take_input();
     }
 
@@ -191,8 +191,7 @@ impl AddedRequest for FloodSet {
 
 impl FloodSet {
     fn start_over(&mut self, ctx: &mut Ctx<'_>) {
-        *self =
-            FloodSet { repetition: Added(*self.repetition + 1), next_input: self.next_input, ..Self::on_start(ctx) };
+        *self = FloodSet { repetition: self.repetition + 1, next_input: self.next_input, ..Self::on_start(ctx) };
         self.take_input();
     }
 
@@ -203,7 +202,7 @@ impl FloodSet {
 
     /// Switches to the entered input, unless round 1 has begun.
     fn take_input(&mut self) {
-        if let Some(input) = *self.next_input
+        if let Some(input) = self.next_input
             && self.is_before_rounds()
         {
             self.values = Set::from([input]);

@@ -10,15 +10,15 @@ pub struct Ghost {
     /// The repetition that changed last, which the safety properties are about.
     current: Repetition,
     /// The other repetitions in which a process may still decide.
-    others: Added<Vec<Repetition>>,
+    others: Vec<Repetition>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct Repetition {
     decisions: AgreementMonitor,
-    number: Added<u32>,
+    number: u32,
     /// The inputs that have replaced those in the settings.
-    inputs: Added<Map<ProcessId, u32>>,
+    inputs: Map<ProcessId, u32>,
 }
 
 impl Ghost {
@@ -27,10 +27,10 @@ impl Ghost {
     }
 
     fn switch_to(&mut self, number: u32) -> &mut Repetition {
-        if *self.current.number != number {
-            let next = match self.others.iter().position(|other| *other.number == number) {
+        if self.current.number != number {
+            let next = match self.others.iter().position(|other| other.number == number) {
                 Some(index) => self.others.remove(index),
-                None => Repetition { number: Added(number), ..Repetition::default() },
+                None => Repetition { number, ..Repetition::default() },
             };
             self.others.push(std::mem::replace(&mut self.current, next));
         }
@@ -45,13 +45,13 @@ pub(super) fn with_new_input(view: &Global<'_>) -> Option<Ghost> {
         return None;
     }
     let mut ghost = view.ghost().clone();
-    let repetition = ghost.switch_to(*process.repetition);
-    if let Some(input) = *process.next_input {
+    let repetition = ghost.switch_to(process.repetition);
+    if let Some(input) = process.next_input {
         repetition.inputs.insert(id, input);
     }
     let participants = view.live().filter(|(_, process)| !process.values.is_empty());
-    let oldest = participants.map(|(_, process)| *process.repetition).min()?;
-    ghost.others.retain(|other| *other.number >= oldest);
+    let oldest = participants.map(|(_, process)| process.repetition).min()?;
+    ghost.others.retain(|other| other.number >= oldest);
     Some(ghost)
 }
 
@@ -94,7 +94,7 @@ fn validity(view: &Global<'_>) -> Option<Violation> {
 fn everybody_decides(view: &Global<'_>) -> LivenessProgress {
     match view
         .live()
-        .find(|(_, process)| *process.repetition == 0 && process.decided.is_none() && !process.values.is_empty())
+        .find(|(_, process)| process.repetition == 0 && process.decided.is_none() && !process.values.is_empty())
     {
         None => LivenessProgress::Reached,
         Some((id, _)) => LivenessProgress::NotYet(format!("{id} has not decided")),

@@ -109,7 +109,7 @@ pub fn narrate(step: &StepView<'_, FloodSet>) -> Option<Narration> {
 }
 
 pub fn new_input(me: ProcessId, process: &FloodSet) -> Option<Narration> {
-    let input = process.next_input.0?;
+    let input = process.next_input?;
     let narration = Narration::new(
         format!("{me} will use {input} as its input the next time round 1 begins."),
         "An input can’t change during the rounds, because the new value might not reach every process in time.",

@@ -4,7 +4,7 @@ use std::hash::{Hash, Hasher};
 
 use orrery_core::internal::SharedList;
 
-use crate::sim::prelude::{Added, Unhashed};
+use crate::sim::prelude::Unhashed;
 
 /// Command of a client: the value that it writes to x. Equal values are the same command.
 pub type Command = u32;
@@ -14,7 +14,7 @@ pub type Command = u32;
 pub(super) struct Entry {
     pub view: u32,
     pub command: Option<Command>,
-    has_parent_hash: Added<bool>,
+    has_parent_hash: bool,
     /// The highest command in the chain up to here. A search for a higher one can stop.
     highest_command: Unhashed<Option<Command>>,
 }
@@ -74,7 +74,7 @@ impl Block {
     pub(super) fn child(&self, view: u32, command: Option<Command>, has_parent_hash: bool) -> Block {
         let highest_command = Unhashed(command.max(self.chain.last().and_then(|entry| *entry.highest_command)));
         let mut child = self.clone();
-        child.chain.push(Entry { view, command, has_parent_hash: Added(has_parent_hash), highest_command });
+        child.chain.push(Entry { view, command, has_parent_hash, highest_command });
         child
     }
 

@@ -24,7 +24,7 @@ mod words;
 pub use messages::{Indication, Message, Propose, Timer};
 pub use properties::Ghost;
 
-use crate::model::{Added, Unhashed};
+use crate::model::Unhashed;
 use crate::sim::prelude::*;
 use fast::{COORDINATOR, FAST_BALLOT, FastState};
 use quorums::Quorums;
@@ -58,7 +58,7 @@ pub struct Paxos {
     votes: Map<Ballot, Set<ProcessId>>,
     chosen: Option<u32>,
     #[variable(each = appearance::fast_variables)]
-    fast: Added<FastState>,
+    fast: FastState,
     /// Sizes of quorums for pictures and sentences, which cannot see the settings.
     #[variable(skip)]
     quorums: Unhashed<Quorums>,
@@ -66,7 +66,7 @@ pub struct Paxos {
     learned: Unhashed<Option<Learned>>,
     /// Whether it may propose after it has learned the chosen value.
     #[variable(skip)]
-    proposes_late: Added<bool>,
+    proposes_late: bool,
 }
 
 /// What the state table still shows after a process has learned the value. No handler reads it.
@@ -188,7 +188,7 @@ impl Algorithm for Paxos {
 
     fn refusal(&self, _: &Propose) -> Option<&'static str> {
         match (self.own, self.chosen) {
-            (_, Some(_)) if !*self.proposes_late => Some(reason::KNOWS_CHOSEN),
+            (_, Some(_)) if !self.proposes_late => Some(reason::KNOWS_CHOSEN),
             (Some(_), _) => Some(reason::ALREADY_PROPOSING),
             (None, _) => None,
         }
@@ -224,7 +224,7 @@ impl Algorithm for Paxos {
 
 impl Paxos {
     fn new(stable: Stable, ctx: &Context<'_, Self>) -> Paxos {
-        let proposes_late = Added(ctx.options().late_proposals);
+        let proposes_late = ctx.options().late_proposals;
         Paxos { stable, proposes_late, quorums: Unhashed(Quorums::for_processes(ctx)), ..Paxos::default() }
     }
 }

@@ -2,24 +2,20 @@
 
 use super::fast::{FAST_BALLOT, Tally};
 use super::{Ballot, Indication, Paxos, Quorums};
-use crate::model::Added;
 use crate::sim::prelude::*;
-use orrery_core::internal::Undigested;
 
 /// What the observer remembers, also of processes that have crashed since.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     proposed: Set<u32>,
-    /// First value and all acceptors of each classic ballot. Digests use this in place of `votes`.
-    accepted: Map<Ballot, (u32, Set<ProcessId>)>,
     /// The first value that was learned, and by whom.
     first_learned: Option<(ProcessId, u32)>,
     /// The first who learned another value.
     conflict: Option<(ProcessId, u32)>,
     /// All acceptors of each value in the fast ballot.
-    pub(super) accepted_fast: Added<Tally>,
+    pub(super) accepted_fast: Tally,
     /// Acceptors by classic ballot and value. A proposer that has lost its disk may use one ballot for two values.
-    pub(super) votes: Undigested<Map<(Ballot, u32), Set<ProcessId>>>,
+    pub(super) votes: Map<(Ballot, u32), Set<ProcessId>>,
 }
 
 impl Ghost {
@@ -30,7 +26,6 @@ impl Ghost {
                 self.accepted_fast.get_or_insert_with(value, Set::new).insert(process);
             }
             Indication::Accepted { ballot, value } => {
-                self.accepted.get_or_insert_with(ballot, || (value, Set::new())).1.insert(process);
                 self.votes.get_or_insert_with((ballot, value), Set::new).insert(process);
             }
             Indication::Chosen { value, .. } => {

@@ -77,7 +77,7 @@ pub struct Replica {
     /// Requests that this replica lacks and others say they have executed, by number and sender.
     executed_reports: Map<u32, Map<ProcessId, SlotRequest>>,
     /// Requests numbered by the primaries of views that this replica has not entered yet, by view and number.
-    early_pre_prepares: Added<Map<(u32, u32), SlotRequest>>,
+    early_pre_prepares: Map<(u32, u32), SlotRequest>,
 }
 
 /// State of one sequence number at a replica.

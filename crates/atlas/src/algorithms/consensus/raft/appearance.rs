@@ -83,7 +83,7 @@ impl Appearance for Raft {
             let text = Command::decode(entry).short_text();
             Some(LogCell { text, tint: entry.term, settled: index <= self.commit_index })
         };
-        let first_index = last_index.saturating_sub(MAX_CELLS).max(*self.snapshot_index) + 1;
+        let first_index = last_index.saturating_sub(MAX_CELLS).max(self.snapshot_index) + 1;
         let x = self.x_at(self.last_applied).map_or(Value::Nothing, Value::from);
         ProcessSummary {
             pips: rows,
@@ -161,7 +161,7 @@ impl Variables for Raft {
         let mut variables = vec![
             Variable::durable("currentTerm", *current_term),
             Variable::durable("votedFor", *voted_for),
-            Variable::durable("log", log_value(log, **snapshot_index)),
+            Variable::durable("log", log_value(log, *snapshot_index)),
             Variable::volatile("commitIndex", *commit_index),
             Variable::volatile("lastApplied", *last_applied),
             Variable::volatile("leader", *leader),
@@ -170,8 +170,8 @@ impl Variables for Raft {
             Variable::volatile("matchIndex", numbers(match_index)),
             Variable::volatile("reads", numbers(reads.waiting())),
         ];
-        if **snapshot_index > 0 {
-            variables.push(Variable::durable("snapshot", **snapshot_index));
+        if *snapshot_index > 0 {
+            variables.push(Variable::durable("snapshot", *snapshot_index));
         }
         if !self.has_fixed_members() {
             let group = |group: Group| Value::processes(&group.servers().collect::<Vec<_>>());
@@ -187,10 +187,10 @@ impl Variables for Stable {
         let mut variables = vec![
             Variable::durable("currentTerm", *current_term),
             Variable::durable("votedFor", *voted_for),
-            Variable::durable("log", log_value(log, **snapshot_index)),
+            Variable::durable("log", log_value(log, *snapshot_index)),
         ];
-        if **snapshot_index > 0 {
-            variables.push(Variable::durable("snapshot", **snapshot_index));
+        if *snapshot_index > 0 {
+            variables.push(Variable::durable("snapshot", *snapshot_index));
         }
         variables
     }

@@ -64,7 +64,7 @@ impl Command {
 impl Raft {
     /// Value of `x` after the entries up to `index`, if one of them writes it.
     pub(super) fn x_at(&self, index: u32) -> Option<u32> {
-        if let Some((applied, x)) = *self.misapplied
+        if let Some((applied, x)) = self.misapplied
             && applied == index
         {
             return x;
@@ -79,7 +79,7 @@ impl Raft {
     /// Whether the write of `x` took effect before the entry at `index`. The log serves as the table of client
     /// sessions, because each client writes a different value.
     pub(super) fn is_duplicate(&self, x: u32, index: u32) -> bool {
-        self.has_write_between(x, *self.sessions_lost_up_to, index)
+        self.has_write_between(x, self.sessions_lost_up_to, index)
     }
 
     /// Whether an entry strictly between these two indices writes the value `x`.
@@ -95,7 +95,7 @@ impl Raft {
             && !self.is_duplicate(x, index)
             && self.has_write_between(x, 0, index)
         {
-            self.executed_twice = Added(Some(x));
+            self.executed_twice = Some(x);
         }
     }
 }

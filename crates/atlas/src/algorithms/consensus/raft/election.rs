@@ -1,13 +1,16 @@
 //! Who leads (section 5.2), and whether it would be worth asking (pre-vote: Ongaro 2014, section 9.6).
 
 use super::card::{Options, ServerRole};
+use super::lease::Lease;
+use super::reads::Reads;
 use super::{Indication, Message, Mistake, Raft, Stable, StateChange, Timer, label, reason};
 use crate::sim::prelude::*;
 
 impl Raft {
     pub(super) fn new_follower(stable: Stable, ctx: &mut Context<'_, Self>) -> Raft {
         let Stable { current_term, voted_for, log, snapshot_index } = stable;
-        let (commit_index, last_applied) = (*snapshot_index, *snapshot_index);
+        let commit_index = snapshot_index;
+        let last_applied = snapshot_index;
         let mut raft =
             Raft { current_term, voted_for, log, snapshot_index, commit_index, last_applied, ..Raft::default() };
         // The properties must look at the restored log.
@@ -230,8 +233,8 @@ impl Raft {
                 }
                 (self.next_index, self.match_index) = (PerProcess::default(), PerProcess::default());
                 // Clients that wait here are never answered: another leader may have overtaken what they would be told.
-                self.reads = Added::default();
-                self.lease = Added::default();
+                self.reads = Reads::default();
+                self.lease = Lease::default();
             }
         }
         self.role = ServerRole::Follower;

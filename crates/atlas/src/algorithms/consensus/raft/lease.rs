@@ -18,7 +18,7 @@ pub struct Lease {
     /// As leader: the latest round of heartbeats that a majority has answered.
     confirmed_round: Option<u32>,
     /// As leader: when it began each round that can still give a lease, by its own clock.
-    round_starts: Added<Map<u32, Time>>,
+    round_starts: Map<u32, Time>,
 }
 
 impl Raft {

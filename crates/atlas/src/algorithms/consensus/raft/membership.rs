@@ -95,7 +95,7 @@ impl Raft {
     }
 
     pub(super) fn has_fixed_members(&self) -> bool {
-        *self.members == Members::default()
+        self.members == Members::default()
     }
 
     /// Sets `members` from the last membership entry of the log.
@@ -108,7 +108,7 @@ impl Raft {
             _ => None,
         };
         let initial = Members { index: 0, old: Group::NONE, new: Group::first(ctx.options().members) };
-        self.members = Added((1..=self.log.last_index()).rev().find_map(members_at).unwrap_or(initial));
+        self.members = (1..=self.log.last_index()).rev().find_map(members_at).unwrap_or(initial);
     }
 
     /// Upon the request to make the first `count` servers the members.
@@ -121,7 +121,7 @@ impl Raft {
 
     /// As leader, upon a commit: goes on from both groups to the new one, and leaves if it does not belong to that.
     pub(super) fn advance_membership(&mut self, ctx: &mut Context<'_, Self>) {
-        let Members { index, old, new } = *self.members;
+        let Members { index, old, new } = self.members;
         if index == 0 || index > self.commit_index {
             return;
         }
@@ -137,7 +137,7 @@ impl Raft {
     /// With check-quorum, upon the shortest election timeout as leader: has a majority answered since the last time?
     pub(super) fn upon_majority_due(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step(label::CHECK_QUORUM);
-        let heard = std::mem::take(&mut self.heard_from.0);
+        let heard = std::mem::take(&mut self.heard_from);
         if self.is_quorum(|server| server == ctx.me() || heard.contains(&server), ctx) {
             ctx.set_timer(Timer::MajorityDue, ctx.options().election_timeout);
         } else {

@@ -27,7 +27,7 @@ pub enum Message {
         entries: Vec<LogEntry>,
         leader_commit: u32,
         /// The leader's count of reads in this term, and with leases of heartbeats too. The answer echoes it.
-        round: Added<u32>,
+        round: u32,
     },
     /// With success, `index` is up to where the logs are the same; without, the previous index that did not fit.
     Appended {
@@ -35,7 +35,7 @@ pub enum Message {
         success: bool,
         index: u32,
         /// The round of the message that it answers.
-        round: Added<u32>,
+        round: u32,
     },
     /// Would you vote for me in `next_term`? The sender is not in that term yet.
     PreVote {
@@ -52,7 +52,7 @@ pub enum Message {
     InstallSnapshot {
         term: u32,
         snapshot: Snapshot,
-        round: Added<u32>,
+        round: u32,
     },
 }
 
@@ -154,9 +154,7 @@ impl sim::Message for Message {
                 ("lastIncludedTerm", snapshot.term.into()),
             ],
         };
-        if let Message::AppendEntries { round: Added(round @ 1..), .. }
-        | Message::Appended { round: Added(round @ 1..), .. } = self
-        {
+        if let Message::AppendEntries { round: round @ 1.., .. } | Message::Appended { round: round @ 1.., .. } = self {
             fields.push(("round", (*round).into()));
         }
         fields

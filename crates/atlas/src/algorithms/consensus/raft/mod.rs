@@ -60,28 +60,28 @@ pub struct Raft {
     // Volatile, on candidates and leaders.
     votes: Set<ProcessId>,
     /// Servers that have refused their vote, and need not be asked again.
-    refused: Added<Set<ProcessId>>,
+    refused: Set<ProcessId>,
     // Volatile, on leaders, one entry a server. The leader's own match index is the end of its log.
     next_index: PerProcess,
     match_index: PerProcess,
-    reads: Added<Reads>,
-    lease: Added<Lease>,
+    reads: Reads,
+    lease: Lease,
     /// With check-quorum: who has answered since this leader last looked.
-    heard_from: Added<Set<ProcessId>>,
+    heard_from: Set<ProcessId>,
     // For optional features.
     /// Index of the last entry that its snapshot covers.
-    snapshot_index: Added<u32>,
-    members: Added<Members>,
+    snapshot_index: u32,
+    members: Members,
     /// Clients may repeat their writes.
-    has_sessions: Added<bool>,
+    has_sessions: bool,
     /// Log index up to which it has forgotten which client made which write.
-    sessions_lost_up_to: Added<u32>,
+    sessions_lost_up_to: u32,
     /// For the properties: the value of a write that took effect twice.
-    executed_twice: Added<Option<u32>>,
+    executed_twice: Option<u32>,
     /// For the properties: what the last handler has changed.
     last_change: Unhashed<StateChange>,
     /// An index up to which it has applied entries that a leader then replaced, and the value of `x` that they left.
-    misapplied: Added<Option<(u32, Option<u32>)>>,
+    misapplied: Option<(u32, Option<u32>)>,
     /// For the narration: the mistake that the last handler made.
     last_mistake: Unhashed<Option<Mistake>>,
 }
@@ -103,7 +103,7 @@ pub struct Stable {
     current_term: u32,
     voted_for: Option<ProcessId>,
     log: Log,
-    snapshot_index: Added<u32>,
+    snapshot_index: u32,
 }
 
 impl Algorithm for Raft {
@@ -189,7 +189,7 @@ impl Algorithm for Raft {
                 ctx.step(label::STALE);
                 // Round 0: the sender may lead this term by the time the answer arrives, and must not count it for a
                 // round of its own.
-                self.send_appended(from, false, index, Added(0), ctx);
+                self.send_appended(from, false, index, 0, ctx);
                 self.upon_rejected_call(ctx);
             }
             Message::InstallSnapshot { snapshot, round, .. } => self.upon_snapshot(from, snapshot, round, ctx),
@@ -208,8 +208,8 @@ impl Algorithm for Raft {
                 }
                 // Each term numbers its own rounds.
                 if !overlooks_old_term {
-                    self.renew_lease(from, *round, ctx);
-                    self.confirm_read_round(from, *round, ctx);
+                    self.renew_lease(from, round, ctx);
+                    self.confirm_read_round(from, round, ctx);
                 }
             }
         }
@@ -251,7 +251,7 @@ impl Algorithm for Raft {
         match request {
             Request::Write(_) | Request::Repeat(_) if !is_leader => Some(reason::ONLY_LEADER_WRITES),
             Request::Read if !is_leader => Some(reason::ONLY_LEADER_READS),
-            Request::Repeat(_) if !*self.has_sessions => Some(reason::NO_SESSIONS),
+            Request::Repeat(_) if !self.has_sessions => Some(reason::NO_SESSIONS),
             Request::Members(_) if self.has_fixed_members() => Some(reason::FIXED_MEMBERS),
             Request::Members(_) if !is_leader => Some(reason::ONLY_LEADER_RECONFIGURES),
             Request::Members(_) if self.members.old != Group::NONE || self.members.index > self.commit_index => {

@@ -1,6 +1,5 @@
 //! What Raft promises: the five safety properties of the paper's Figure 3, one vote a term, and progress.
 
-use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use super::card::ServerRole;
@@ -8,7 +7,7 @@ use super::committed::{Committed, committed_before};
 use super::{Command, Group, Indication, Raft, StateChange};
 use crate::algorithms::consensus::properties::blocked_without_majority;
 use crate::sim::prelude::*;
-use orrery_core::internal::Undigested;
+use orrery_core::internal::SafetyOnly;
 
 /// What an omniscient observer remembers. Collections are shared, because every commit clones the ghost.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -28,8 +27,8 @@ pub struct Ghost {
     applied_terms: Rc<Vec<(u32, u32)>>,
     /// Prefix that each leader's log must keep: its term, length and digest.
     leader_logs: Rc<Map<ProcessId, (u32, u32, u64)>>,
-    committed: Undigested<Committed>,
-    reads: Added<Reads>,
+    committed: SafetyOnly<Committed>,
+    reads: Reads,
 }
 
 /// What clients read.
@@ -44,7 +43,7 @@ struct Reads {
 }
 
 /// Leader of each term, in blocks, so that a clone shares all blocks that have not changed.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct Leaders {
     blocks: Map<u32, Rc<Map<u32, ProcessId>>>,
 }
@@ -56,14 +55,6 @@ impl Leaders {
     fn get_or_insert(&mut self, term: u32, process: ProcessId) -> ProcessId {
         let block = self.blocks.get_or_insert_with(term / Self::TERMS_PER_BLOCK, Rc::default);
         *Rc::make_mut(block).get_or_insert_with(term, || process)
-    }
-}
-
-/// Hashes like one map of all terms, whatever the blocks.
-impl Hash for Leaders {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        self.blocks.values().map(|block| block.len()).sum::<usize>().hash(state);
-        self.blocks.values().flat_map(|block| block.iter()).for_each(|entry| entry.hash(state));
     }
 }
 
@@ -293,7 +284,7 @@ fn reads_are_current(view: &GlobalState<'_, Raft>) -> Option<Violation> {
 
 fn executed_once(view: &GlobalState<'_, Raft>) -> Option<Violation> {
     let (id, raft) = changed_server(view)?;
-    let x = (*raft.executed_twice)?;
+    let x = raft.executed_twice?;
     Some(violation(id, "lastApplied", format!("{id} executed x={x} twice because the client retried it")))
 }
 
@@ -304,7 +295,7 @@ fn votes_once(view: &GlobalState<'_, Raft>) -> Option<Violation> {
 
 /// `Blocked` while a group that must agree has no majority up.
 fn blocked_without_quorum(view: &GlobalState<'_, Raft>) -> Option<LivenessProgress> {
-    let members = || view.live().map(|(_, raft)| *raft.members).max_by_key(|members| members.index);
+    let members = || view.live().map(|(_, raft)| raft.members).max_by_key(|members| members.index);
     if view.options().members > 0
         && let Some(newest) = members()
     {

@@ -49,7 +49,7 @@ impl Raft {
 
     fn send_entries(&self, follower: ProcessId, max_entries: usize, ctx: &mut Context<'_, Self>) {
         let next_index = self.next_index[follower.index()];
-        if next_index <= *self.snapshot_index {
+        if next_index <= self.snapshot_index {
             return self.send_snapshot(follower, ctx);
         }
         let message = Message::AppendEntries {
@@ -58,7 +58,7 @@ impl Raft {
             prev_log_term: self.log.term_at(next_index - 1),
             entries: self.log.entries_from(next_index).take(max_entries).collect(),
             leader_commit: self.commit_index,
-            round: Added(self.reads.round),
+            round: self.reads.round,
         };
         ctx.send(follower, message);
     }
@@ -70,7 +70,7 @@ impl Raft {
         (prev_log_index, prev_log_term): (u32, u32),
         entries: &[LogEntry],
         leader_commit: u32,
-        round: Added<u32>,
+        round: u32,
         ctx: &mut Context<'_, Self>,
     ) {
         ctx.step(label::FOLLOW);
@@ -78,7 +78,7 @@ impl Raft {
         self.set_election_deadline(ctx);
         // Index and term are both 0 at the start of the log. Beyond its end `term_at` gives 0, which no entry has. What
         // the snapshot covers is committed, so it matches.
-        let prev_matches = prev_log_index < *self.snapshot_index
+        let prev_matches = prev_log_index < self.snapshot_index
             || self.log.term_at(prev_log_index) == prev_log_term
             || ctx.options().no_prev_check;
         if !prev_matches {
@@ -110,7 +110,7 @@ impl Raft {
         leader: ProcessId,
         success: bool,
         index: u32,
-        round: Added<u32>,
+        round: u32,
         ctx: &mut Context<'_, Self>,
     ) {
         ctx.send(leader, Message::Appended { term: self.current_term, success, index, round });
@@ -127,7 +127,7 @@ impl Raft {
             if self.log.term_at(index) != entry.term {
                 // Repairing the log doesn't undo what the state machine has executed.
                 if ctx.options().commit_past_new_entries && index <= self.last_applied.min(self.log.last_index()) {
-                    *self.misapplied = Some((self.last_applied, self.x_at(self.last_applied)));
+                    self.misapplied = Some((self.last_applied, self.x_at(self.last_applied)));
                 }
                 self.log.truncate(index - 1);
                 self.log.push(entry);

@@ -28,7 +28,7 @@ impl Raft {
     pub(super) fn compact(&mut self, ctx: &mut Context<'_, Self>) {
         let options = *ctx.options();
         let last_included = if options.trim_uncommitted { self.log.last_index() } else { self.last_applied };
-        if options.snapshot_after == 0 || last_included < *self.snapshot_index + options.snapshot_after {
+        if options.snapshot_after == 0 || last_included < self.snapshot_index + options.snapshot_after {
             return;
         }
         ctx.step(label::SNAPSHOT);
@@ -36,14 +36,14 @@ impl Raft {
             self.commit_index = last_included;
             self.apply(ctx);
         }
-        self.snapshot_index = Added(self.last_applied);
+        self.snapshot_index = self.last_applied;
         self.store(ctx);
     }
 
     /// Sends the snapshot to a follower that lacks entries which this leader has compacted.
     pub(super) fn send_snapshot(&self, follower: ProcessId, ctx: &mut Context<'_, Self>) {
         ctx.step(label::SEND_SNAPSHOT);
-        let round = Added(self.reads.round);
+        let round = self.reads.round;
         ctx.send(follower, Message::InstallSnapshot { term: self.current_term, snapshot: self.snapshot(), round });
     }
 
@@ -52,7 +52,7 @@ impl Raft {
         &mut self,
         from: ProcessId,
         snapshot: Snapshot,
-        round: Added<u32>,
+        round: u32,
         ctx: &mut Context<'_, Self>,
     ) {
         ctx.step(label::INSTALL);
@@ -64,7 +64,7 @@ impl Raft {
             if self.log.term_at(index) != snapshot.term {
                 self.log = snapshot.entries;
             }
-            self.snapshot_index = Added(index);
+            self.snapshot_index = index;
             (self.commit_index, self.last_applied) = (index, index);
             self.restore_state(ctx);
             self.store(ctx);
@@ -74,9 +74,9 @@ impl Raft {
 
     /// Rebuilds the client sessions and the membership, after a start or an installed snapshot.
     pub(super) fn restore_state(&mut self, ctx: &Context<'_, Self>) {
-        self.has_sessions = Added(ctx.options().sessions);
+        self.has_sessions = ctx.options().sessions;
         if ctx.options().sessions && ctx.options().no_sessions {
-            self.sessions_lost_up_to = Added(u32::MAX);
+            self.sessions_lost_up_to = u32::MAX;
         } else if ctx.options().forget_clients {
             self.sessions_lost_up_to = self.snapshot_index;
         }

@@ -162,7 +162,7 @@ pub(super) fn first_shown_index(last_index: u32) -> u32 {
 }
 
 pub(super) fn state_row(server: &Raft, env: &LocalEnv, options: &Options) -> StateRow {
-    let (last_index, snapshot_index) = (server.log.last_index(), *server.snapshot_index);
+    let (last_index, snapshot_index) = (server.log.last_index(), server.snapshot_index);
     let first = first_shown_index(last_index).max(snapshot_index + 1);
     let entry = |entry: LogEntry| {
         CellItem::new(Command::decode(entry).short_text()).note(format!("term {}", entry.term)).tint(entry.term)

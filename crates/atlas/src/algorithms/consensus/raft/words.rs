@@ -46,7 +46,7 @@ fn request(step: &Step<'_>) -> Narration {
     match step.cause {
         StepCause::Request(Request::Read) if step.ran_line(label::TELL) => Narration::new(
             format!("{me} answers a read with x={} without contacting any other server.", x_of(after)),
-            match *after.lease == Lease::default() {
+            match after.lease == Lease::default() {
                 true => format!(
                     "The leadership check is disabled, so {me} reads its own state machine. If a newer leader has \
                      committed a write, the answer is stale."

@@ -91,7 +91,7 @@ impl Zab {
         (self.stable.current_epoch, self.stable.history) = (epoch, history);
         self.store(ctx);
         let acked = followers.iter().map(|follower| (*follower, None)).collect();
-        self.phase = Phase::Leading { acked, established: false, heard_from: Added::default() };
+        self.phase = Phase::Leading { acked, established: false, heard_from: Set::new() };
         ctx.cancel_timer(Timer::LeaderDue);
         ctx.set_timer(Timer::HeartbeatDue, ctx.options().heartbeat);
         self.set_majority_timer(ctx);
@@ -150,7 +150,7 @@ impl Zab {
     /// Steps down if no majority has answered, so that its remaining followers can join another leader.
     pub(super) fn upon_majority_due(&mut self, ctx: &mut Ctx<'_>) {
         let Phase::Leading { heard_from: heard, .. } = &mut self.phase else { return ctx.ignore(reason::NOT_LEADER) };
-        let follower_count = std::mem::take(&mut heard.0).len();
+        let follower_count = std::mem::take(heard).len();
         if follower_count + 1 < usize::from(ctx.majority()) {
             ctx.step(label::GIVE_UP);
             return self.start_looking(ctx);

@@ -78,7 +78,7 @@ pub enum Phase {
         /// A majority has the history, so that new changes may follow.
         established: bool,
         /// Followers that have answered since the leader last checked its majority.
-        heard_from: Added<Set<ProcessId>>,
+        heard_from: Set<ProcessId>,
     },
 }
 

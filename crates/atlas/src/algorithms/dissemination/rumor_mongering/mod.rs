@@ -49,7 +49,7 @@ struct RumorState {
     is_infective: bool,
     /// `cnt[r]`: number of unnecessary contacts in a row.
     count: u32,
-    this_round: Added<RoundFlags>,
+    this_round: RoundFlags,
 }
 
 /// What has happened to a rumour in the current round.
@@ -144,7 +144,7 @@ impl Algorithm for RumorMongering {
         let removed = |item: Item| {
             (
                 item.rumor,
-                RumorState { is_deleted: item.dead, is_infective: false, count: 0, this_round: Added::default() },
+                RumorState { is_deleted: item.dead, is_infective: false, count: 0, this_round: RoundFlags::default() },
             )
         };
         let known = stable.into_iter().map(removed).collect();
@@ -266,7 +266,7 @@ impl RumorMongering {
         let feedback = ctx.options().feedback;
         let mut in_vain = Vec::new();
         for (&rumor, state) in self.known.iter_mut() {
-            let RoundFlags { needed, unneeded, .. } = std::mem::take(&mut state.this_round.0);
+            let RoundFlags { needed, unneeded, .. } = std::mem::take(&mut state.this_round);
             match feedback {
                 true if needed => state.count = 0,
                 _ if state.is_infective && (needed || unneeded) => in_vain.push(rumor),
@@ -334,7 +334,7 @@ impl RumorMongering {
                 unknown.push(item);
             }
             if !version_1 {
-                let flags = &mut state.this_round.0;
+                let flags = &mut state.this_round;
                 (flags.needed, flags.unneeded) = (flags.needed || needed, flags.unneeded || !needed);
             }
         }
@@ -366,7 +366,7 @@ impl RumorMongering {
 
     /// `known := known ∪ {r}; st[r] := I`
     fn become_infective(&mut self, item: Item, ctx: &mut Ctx<'_>) {
-        let flags = Added(RoundFlags { heard: !ctx.options().version_1, ..RoundFlags::default() });
+        let flags = RoundFlags { heard: !ctx.options().version_1, ..RoundFlags::default() };
         self.known
             .insert(item.rumor, RumorState { is_deleted: item.dead, is_infective: true, count: 0, this_round: flags });
         ctx.store(self.known_items());
@@ -399,7 +399,7 @@ impl RumorMongering {
     /// Whether there is anything to do in the next round.
     fn is_active(&self, options: &Options) -> bool {
         let was_requested =
-            |state: &RumorState| state.is_infective && (state.this_round.0.needed || state.this_round.0.unneeded);
+            |state: &RumorState| state.is_infective && (state.this_round.needed || state.this_round.unneeded);
         options.pushes && self.known.values().rev().any(|state| state.is_infective)
             || options.pulls && (self.quiet_rounds < options.max_quiet_rounds || self.known.values().any(was_requested))
     }
@@ -451,7 +451,7 @@ impl RumorMongering {
 
     /// Whether the item was unknown when the round began.
     fn has_just_heard(&self, item: Item) -> bool {
-        self.known.get(&item.rumor).is_some_and(|state| state.this_round.0.heard && state.is_deleted == item.dead)
+        self.known.get(&item.rumor).is_some_and(|state| state.this_round.heard && state.is_deleted == item.dead)
     }
 
     fn known_items(&self) -> Vec<Item> {

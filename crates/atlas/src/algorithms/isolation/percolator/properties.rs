@@ -2,7 +2,7 @@
 
 use super::{Indication, OPENING_BALANCES, ORACLE, PRIMARY, Percolator, Phase, SECONDARY, Timestamp};
 use crate::sim::prelude::*;
-use orrery_core::internal::Undigested;
+use orrery_core::internal::SafetyOnly;
 
 /// What the observer remembers of what clients were told.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -11,7 +11,7 @@ pub struct Ghost {
     /// The first client that read a wrong sum, with the two balances that it read.
     pub(super) inconsistent_read: Option<(ProcessId, u32, u32)>,
     /// The same for a transfer that was refused because of what it read.
-    inconsistent_refusal: Undigested<Option<(ProcessId, u32, u32)>>,
+    inconsistent_refusal: SafetyOnly<Option<(ProcessId, u32, u32)>>,
 }
 
 impl Ghost {

@@ -208,7 +208,7 @@ pub fn item_names(partitions: &Set<Item>) -> String {
     join_as_recorded(&each_item_name(partitions))
 }
 
-/// Lists versions as “x=1 and y=1”. Run digests include this text, so its wording must never change.
+/// Lists versions as “x=1 and y=1”.
 pub fn values_text(versions: &[Version]) -> String {
     join_as_recorded(&versions.iter().map(ToString::to_string).collect::<Vec<_>>())
 }

@@ -2,7 +2,7 @@
 
 use super::{ClientState, Indication, LeaseLock, SERVICE, STORAGE};
 use crate::sim::prelude::*;
-use orrery_core::internal::Undigested;
+use orrery_core::internal::SafetyOnly;
 
 /// What the observer remembers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -14,9 +14,9 @@ pub struct Ghost {
     /// Number of updates that were answered as stored.
     confirmed_updates: u32,
     /// The values that those updates wrote.
-    confirmed_values: Undigested<Set<u32>>,
+    confirmed_values: SafetyOnly<Set<u32>>,
     /// The first value that two of them wrote.
-    pub(super) repeated_value: Undigested<Option<u32>>,
+    pub(super) repeated_value: SafetyOnly<Option<u32>>,
 }
 
 impl Ghost {

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::words::value_text;
 use super::{Dot, Dynamo, Indication, Request, Siblings, Version};
 use crate::sim::prelude::*;
-use orrery_core::internal::{SharedMap, Undigested, ranges_of};
+use orrery_core::internal::{SafetyOnly, SharedMap, ranges_of};
 
 /// What the observer remembers: which versions each client and each writer really knew, whatever their clocks say.
 ///
@@ -29,13 +29,13 @@ pub struct Ghost {
     /// Stand-in that took a version, by replica and version.
     hints: Map<(ProcessId, Dot), ProcessId>,
     /// Tombstones that some replica has dropped.
-    collected: Added<Set<Dot>>,
+    collected: Set<Dot>,
     /// The first read that returned a deleted value: its client, and the value.
-    resurrected: Added<Option<(ProcessId, u32)>>,
+    resurrected: Option<(ProcessId, u32)>,
     /// The first version that was created with each dot.
-    first_versions: Undigested<Map<Dot, Version>>,
+    first_versions: SafetyOnly<Map<Dot, Version>>,
     /// Later versions that got the same dot, because their coordinator lost its disk and counted from 1 again.
-    reissued: Added<Vec<Version>>,
+    reissued: Vec<Version>,
 }
 
 /// A write as an element of a `RangeSet`.
@@ -116,7 +116,7 @@ impl Ghost {
         let deletes = || self.deletes.iter().filter(|id| ended_writes.contains(&pair_of(**id)));
         let is_deleted = |version: &&Version| deletes().any(|delete| self.covers(*delete, self.id(version)));
         let resurrected = versions.without_tombstones().iter().find(is_deleted).map(|version| (client, version.value));
-        *self.resurrected = self.resurrected.or(resurrected);
+        self.resurrected = self.resurrected.or(resurrected);
         let read = self.covered_by(versions.iter().map(|version| self.id(version)));
         self.stale_read = self.stale_read.or_else(|| Some((client, self.first_lost(&ended_writes, &read)?)));
         self.seen.get_or_insert_with(client, RangeSet::new).extend(&read);
@@ -227,7 +227,7 @@ fn fresh_reads(view: &Global<'_>) -> Option<Violation> {
 }
 
 fn deleted_stays_deleted(view: &Global<'_>) -> Option<Violation> {
-    let (client, value) = (*view.ghost().resurrected)?;
+    let (client, value) = view.ghost().resurrected?;
     let sentence = format!("{client} read {value}, even though that value had been deleted");
     Some(Violation { process: Some(client), variable: "context", sentence })
 }

@@ -3,14 +3,14 @@
 use super::{Crdt, CrdtCounters, Indication};
 use crate::algorithms::replicated_data::state_based::{Replica, replicas_agree, same_updates_same_state};
 use crate::sim::prelude::*;
-use orrery_core::internal::Undigested;
+use orrery_core::internal::SafetyOnly;
 
 /// What the observer remembers: every update, by its replica and its number there.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ghost {
     updates: Map<(ProcessId, u32), Update>,
     /// The first number that a replica gave to a second update, because it had forgotten the first one.
-    reused: Undigested<Option<(ProcessId, u32)>>,
+    reused: SafetyOnly<Option<(ProcessId, u32)>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

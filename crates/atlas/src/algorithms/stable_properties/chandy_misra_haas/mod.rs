@@ -18,7 +18,7 @@ pub use properties::Ghost;
 pub use requests::Request;
 
 use crate::sim::prelude::*;
-use orrery_core::internal::Undigested;
+use orrery_core::internal::SafetyOnly;
 
 /// State of a process, with the variables of the card's pseudocode.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Variables)]
@@ -36,7 +36,7 @@ pub struct ChandyMisraHaas {
     deadlocked: bool,
     /// For observers: a probe that it has passed on twice.
     #[variable(skip)]
-    repeated_probe: Undigested<Option<(ProcessId, u32)>>,
+    repeated_probe: SafetyOnly<Option<(ProcessId, u32)>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
@@ -227,7 +227,7 @@ impl ChandyMisraHaas {
             return ctx.ignore(reason::PROBE_ALREADY_FORWARDED);
         }
         if newest == Some(number) {
-            self.repeated_probe = Undigested(Some((initiator, number)));
+            self.repeated_probe = SafetyOnly(Some((initiator, number)));
         }
         self.seen.insert(initiator, number);
         if initiator == ctx.me() {

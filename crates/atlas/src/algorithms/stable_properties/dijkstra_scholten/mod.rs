@@ -13,7 +13,7 @@ mod reason;
 mod words;
 
 use crate::sim::prelude::*;
-use orrery_core::internal::Undigested;
+use orrery_core::internal::SafetyOnly;
 
 /// Root of the tree: the process that begins the computation.
 pub const ROOT: ProcessId = A;
@@ -33,9 +33,9 @@ pub struct DijkstraScholten {
     announced: bool,
     /// For observers: how many messages of the computation it has sent and received.
     #[variable(skip)]
-    sent_count: Undigested<u32>,
+    sent_count: SafetyOnly<u32>,
     #[variable(skip)]
-    received_count: Undigested<u32>,
+    received_count: SafetyOnly<u32>,
     /// For the picture: its latest parent, even after it has left the tree.
     #[variable(skip)]
     last_parent: Unhashed<Option<ProcessId>>,

@@ -108,7 +108,7 @@ fn appended(step: &Step<'_>, from: ProcessId, (prev_index, prev_term): (u32, u32
     let (me, after, before) = (step.me, step.after, before(step));
     let (old_end, end) = (before.log.last_index(), after.log.last_index());
     let changed = (1..=old_end.max(end)).find(|index| before.log.get(*index) != after.log.get(*index));
-    let skips_check = prev_index >= *before.snapshot_index && before.log.term_at(prev_index) != prev_term;
+    let skips_check = prev_index >= before.snapshot_index && before.log.term_at(prev_index) != prev_term;
     let has_applied = after.last_applied > before.last_applied;
     let applied = match has_applied {
         true => format!(" {me} also applies its log up to index {}. {}", after.last_applied, after_applying(step)),
@@ -210,7 +210,7 @@ fn after_applying(step: &Step<'_>) -> String {
             )
         }
         None if step.ran_line(label::SNAPSHOT) => {
-            format!("{me} compacts its log up to index {} into a snapshot.", *after.snapshot_index)
+            format!("{me} compacts its log up to index {} into a snapshot.", after.snapshot_index)
         }
         None => String::new(),
     }
