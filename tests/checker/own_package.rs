@@ -40,8 +40,7 @@ impl<const NEEDS_MAJORITY: bool> Algorithm for RollCall<NEEDS_MAJORITY> {
         failures: FailureModel::CrashStop,
         ..Card::BLANK
     };
-    const ASSUMPTIONS: &'static [SettingsAssumption] =
-        if NEEDS_MAJORITY { &[Premise::Majority.assumed()] } else { &[] };
+    const PREMISES: &'static [Premise] = if NEEDS_MAJORITY { &[Premise::Majority] } else { &[] };
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         ctx.send_all(ctx.others(), &Message::Hello);

@@ -68,12 +68,9 @@ pub use crate::recorded::input::{RecordInput, read_inputs};
 pub use crate::recorded::lab::{LabMessage, LabRun, lab_of, lab_opening_step, read_kept_text};
 pub use crate::recorded::remarks::{RemarkGroup, remark_groups};
 pub use crate::recorded::stored::{enable_run_writers, run_writers};
-pub use crate::sim::additions::{
-    AddedRequest, ValueNames, view_with_gauges, view_with_instances, view_with_request, view_with_value_names,
-};
-pub use crate::sim::appearance::parts_of;
-pub use crate::sim::arguments::{arguments_of, arguments_text};
-pub use crate::sim::assumptions::{DUPLICATE_BY_HAND, has_fifo_link, percent, set_fifo, unmet_by_actions};
+pub use crate::sim::appearance::{Gauge, parts_of};
+pub use crate::sim::arguments::{arguments_of, arguments_text, only_argument};
+pub use crate::sim::assumptions::{has_fifo_link, percent, set_fifo, unmet_by_actions};
 pub use crate::sim::budget::{Limit, exceeds_property_work};
 pub use crate::sim::directive::{Directive, wait_text};
 pub use crate::sim::indication_pattern::{IndicationPattern, has_words};

@@ -115,6 +115,7 @@ impl Algorithm for Register {
         ..Card::BLANK
     };
     const USES: &'static [&'static Card] = &[&Pings::CARD];
+    const PREMISES: &'static [Premise] = &[Premise::Majority];
     const ASSUMPTIONS: &'static [SettingsAssumption] =
         &[SettingsAssumption::new("there are three processes", &["kept"], |settings| settings.processes() != 3)];
     const FORGERIES: &'static [&'static str] = &["zero"];

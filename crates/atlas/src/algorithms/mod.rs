@@ -27,7 +27,7 @@ pub mod time;
 mod words;
 mod ascending;
 
-/// Whether a run keeps the rules from before the corrections in `Algorithm::CORRECTIONS_SINCE_3`.
+/// Whether a run keeps the rules that `Algorithm::CORRECTIONS` lists for version 3.
 fn has_version_3_rules(settings: &crate::sim::PlanSettings<'_>) -> bool {
     settings.rules_version() <= 3
 }

@@ -20,7 +20,6 @@ pub use buckets::{Buckets, Level};
 pub use change::PlanChange;
 pub use collector::Collector;
 pub use measurements::{FaultInterval, Measurements, Outage, Reading, Series};
-pub(crate) use run::is_only_measuring;
 pub use run::{MeasuredRun, RunLimit, StopReason};
 pub use statistics::{MeasureSummary, Statistic, Window};
 pub use sweep::{RunSummary, Spread, SweepPoint, SweepValuesError, SweptSetting, read_values, round_values};

@@ -1,6 +1,5 @@
 //! Plays a plan only to measure it. No recording is kept, so long runs are fast and take little memory.
 
-use std::cell::Cell;
 use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
@@ -15,17 +14,6 @@ use crate::trace::{Decision, MAX_EVENTS, StateSize};
 
 /// The least number of events between two of the worlds that are kept for [`MeasuredRun::world_at`].
 const EVENTS_PER_SNAPSHOT: u32 = 1024;
-
-// This can't be an argument. Everything that the simulator passes to a handler (`HandlerEnv`, `HandlerEffects`) is a
-// released struct that can't grow, and a measured run may share its algorithm with a recording that needs the lines.
-thread_local! {
-    static IS_ONLY_MEASURING: Cell<bool> = const { Cell::new(false) };
-}
-
-/// Whether the current event belongs to a [`MeasuredRun`], so that it needs no list of executed lines.
-pub(crate) fn is_only_measuring() -> bool {
-    IS_ONLY_MEASURING.get()
-}
 
 /// Where a run stops, unless it ends by itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -208,9 +196,6 @@ impl MeasuredRun {
 /// Applies the decision that is due, or else lets the clock choose. Returns whether anything happened.
 fn next_event(world: &mut World, decisions: &[Decision], step: &mut Step) -> bool {
     let due = decisions.binary_search_by_key(&(world.events() - 1), |decision| decision.after);
-    IS_ONLY_MEASURING.set(true);
-    let has_happened =
-        due.is_ok_and(|index| world.apply(&decisions[index].action, Cause::User, step).is_ok()) || world.advance(step);
-    IS_ONLY_MEASURING.set(false);
-    has_happened
+    step.effects.is_quiet = true;
+    due.is_ok_and(|index| world.apply(&decisions[index].action, Cause::User, step).is_ok()) || world.advance(step)
 }

@@ -40,7 +40,7 @@ impl Argument {
 
     /// Lets these arguments share one number, in which 0 stands for their minimums. Returns the greatest such number, or
     /// `None` if it doesn't fit.
-    pub(crate) fn share_number(arguments: &mut [Argument]) -> Option<u32> {
+    pub fn share_number(arguments: &mut [Argument]) -> Option<u32> {
         let mut stride = 1_u64;
         for argument in arguments.iter_mut().rev() {
             (argument.base, argument.stride, argument.radix) = (argument.min, stride, argument.count());

@@ -139,8 +139,10 @@ impl Checker<'_> {
             let is_in_order = (request.arguments.iter().zip(formals))
                 .all(|(argument, formal)| argument.name == *formal || !formals.contains(&argument.name.as_str()));
             let fits = match object {
-                ObjectKind::Released(_) => request.is_plain(),
-                _ => is_in_order && request.groups.len() == formals.len() && request.groups.iter().all(Option::is_none),
+                ObjectKind::CasRegister | ObjectKind::Kv => {
+                    is_in_order && request.groups.len() == formals.len() && request.groups.iter().all(Option::is_none)
+                }
+                _ => request.is_plain(),
             };
             if !fits {
                 let message = format!(

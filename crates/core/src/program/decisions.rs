@@ -6,6 +6,7 @@
 //! Any other use of a number, such as an index or a key, needs that number to stay the same.
 
 use std::cell::RefCell;
+use std::rc::Rc;
 
 use super::datum::Datum;
 use super::interpreter::{EvalResult, Interpreter};
@@ -35,6 +36,7 @@ pub enum Use {
 }
 
 /// One use of numbers.
+#[derive(Debug)]
 pub struct Decision {
     location: SourceLocation,
     kind: Use,
@@ -44,30 +46,46 @@ pub struct Decision {
 }
 
 /// The decisions of one round.
-#[derive(Default)]
+#[derive(Debug, Default)]
 pub struct Round {
     decisions: Vec<Decision>,
     number_count: usize,
 }
 
-thread_local! {
-    /// The round that is being recorded. The simulator stands between the checker and the interpreter, and it can't
-    /// pass this on, because an algorithm is only called through released types.
-    static ROUND: RefCell<Option<Round>> = const { RefCell::new(None) };
-}
+/// Collects the decisions of every interpreter whose `Setup` has it, or a clone of it.
+#[derive(Clone, Debug, Default)]
+pub struct Recorder(Rc<RefCell<Option<Round>>>);
 
-/// Whether decisions are being recorded, so that no remembered result may stand in for an evaluation.
-pub fn is_recording() -> bool {
-    ROUND.with_borrow(Option::is_some)
+impl Recorder {
+    /// Whether decisions are being recorded, so that no remembered result may stand in for an evaluation.
+    pub fn is_recording(&self) -> bool {
+        self.0.borrow().is_some()
+    }
+
+    pub fn record(&self, play: &mut dyn FnMut()) -> Round {
+        self.0.replace(Some(Round::default()));
+        play();
+        self.0.take().unwrap_or_default()
+    }
+
+    #[cold]
+    fn add(&self, location: SourceLocation, kind: Use, values: &[Datum]) {
+        let Some(round) = &mut *self.0.borrow_mut() else { return };
+        if round.number_count > MAX_NUMBERS {
+            return;
+        }
+        let mut shape = Digest::new();
+        let mut numbers = Vec::new();
+        for value in values {
+            value.split_numbers(&mut shape, &mut numbers);
+            value.add_key_numbers(&mut numbers, false);
+        }
+        round.number_count += 1 + numbers.len();
+        round.decisions.push(Decision { location, kind, shape: shape.value(), numbers });
+    }
 }
 
 impl Round {
-    pub fn record(play: &mut dyn FnMut()) -> Round {
-        ROUND.set(Some(Round::default()));
-        play();
-        ROUND.take().unwrap_or_default()
-    }
-
     /// Whether all later rounds make the same decisions as this one and the next.
     pub fn repeats_after(&self, next: &Round, includes_delays: bool) -> bool {
         let is_lasting = |(first, second): (&Decision, &Decision)| {
@@ -150,7 +168,7 @@ impl<'p> Interpreter<'p, '_> {
     #[inline]
     pub(super) fn note_use(&self, location: SourceLocation, kind: Use, values: &[Datum]) {
         if self.operands.is_some() {
-            record_use(location, kind, values);
+            self.setup.recorder.add(location, kind, values);
         }
     }
 
@@ -171,28 +189,13 @@ impl<'p> Interpreter<'p, '_> {
             _ => {}
         }
         if let Some((kind, used)) = use_of(&expr.kind, &operands) {
-            record_use(expr.location, kind, used);
+            self.setup.recorder.add(expr.location, kind, used);
         }
         if let (Some(operands), Ok(value)) = (&mut self.operands, &result) {
             operands.push(value.clone());
         }
         result
     }
-}
-
-#[cold]
-fn record_use(location: SourceLocation, kind: Use, values: &[Datum]) {
-    ROUND.with_borrow_mut(|round| {
-        let Some(round) = round.as_mut().filter(|round| round.number_count <= MAX_NUMBERS) else { return };
-        let mut shape = Digest::new();
-        let mut numbers = Vec::new();
-        for value in values {
-            value.split_numbers(&mut shape, &mut numbers);
-            value.add_key_numbers(&mut numbers, false);
-        }
-        round.number_count += 1 + numbers.len();
-        round.decisions.push(Decision { location, kind, shape: shape.value(), numbers });
-    });
 }
 
 /// How an expression uses the values of its operands, or `None` if it only moves them around or adds them up. Whatever

@@ -3,7 +3,7 @@
 use std::cell::Cell;
 
 use super::datum::Datum;
-use super::decisions::{Use, is_recording};
+use super::decisions::Use;
 use super::definition::{Definition, Owner};
 use super::growth::Growing;
 use super::limits::{MAX_EFFECTS, MAX_EVAL_DEPTH, MAX_FUEL, MAX_FUEL_2, MAX_VALUE_SIZE, MAX_VALUE_SIZE_2};
@@ -183,7 +183,7 @@ impl<'p, 's> Interpreter<'p, 's> {
             frame_base: 0,
             has_unsaved_changes: false,
             picture: None,
-            operands: is_recording().then(Vec::new),
+            operands: setup.recorder.is_recording().then(Vec::new),
         }
     }
 

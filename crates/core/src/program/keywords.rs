@@ -269,58 +269,43 @@ pub const MESSAGE_STYLES: &[KeywordEntry<MessageStyle>] = &[
 
 /// Type of the shared object on which clients call operations, from `clients see …`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ClientObjectKind {
+pub enum ObjectKind {
     Register,
+    CasRegister,
+    Kv,
     Counter,
     Queue,
     Stack,
     Lock,
 }
 
-impl ClientObjectKind {
-    /// Names of the requests that are its operations.
-    pub fn operations(self) -> [&'static str; 2] {
-        match self {
-            ClientObjectKind::Register => ["read", "write"],
-            ClientObjectKind::Counter => ["read", "add"],
-            ClientObjectKind::Queue => ["enqueue", "dequeue"],
-            ClientObjectKind::Stack => ["push", "pop"],
-            ClientObjectKind::Lock => ["acquire", "release"],
-        }
-    }
-}
-
-/// Any object that clients can see. [`ClientObjectKind`] was released, so it can't grow.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ObjectKind {
-    Released(ClientObjectKind),
-    CasRegister,
-    Kv,
-}
-
 pub const CLIENT_OBJECTS: &[KeywordEntry<ObjectKind>] = &[
-    ("register", ObjectKind::Released(ClientObjectKind::Register)),
+    ("register", ObjectKind::Register),
     ("cas-register", ObjectKind::CasRegister),
     ("kv", ObjectKind::Kv),
-    ("counter", ObjectKind::Released(ClientObjectKind::Counter)),
-    ("queue", ObjectKind::Released(ClientObjectKind::Queue)),
-    ("stack", ObjectKind::Released(ClientObjectKind::Stack)),
-    ("lock", ObjectKind::Released(ClientObjectKind::Lock)),
+    ("counter", ObjectKind::Counter),
+    ("queue", ObjectKind::Queue),
+    ("stack", ObjectKind::Stack),
+    ("lock", ObjectKind::Lock),
 ];
 
 impl ObjectKind {
     /// The names of the requests that are its operations.
-    pub fn operations(self) -> Vec<&'static str> {
+    pub fn operations(self) -> &'static [&'static str] {
         match self {
-            ObjectKind::Released(kind) => kind.operations().to_vec(),
-            ObjectKind::CasRegister => vec!["read", "write", "cas"],
-            ObjectKind::Kv => vec!["get", "put"],
+            ObjectKind::Register => &["read", "write"],
+            ObjectKind::CasRegister => &["read", "write", "cas"],
+            ObjectKind::Kv => &["get", "put"],
+            ObjectKind::Counter => &["read", "add"],
+            ObjectKind::Queue => &["enqueue", "dequeue"],
+            ObjectKind::Stack => &["push", "pop"],
+            ObjectKind::Lock => &["acquire", "release"],
         }
     }
 
     /// The operation with this name, and the usual names of its arguments.
     pub fn operation(self, name: &str) -> Option<(&'static str, &'static [&'static str])> {
-        let name = self.operations().into_iter().find(|known| *known == name)?;
+        let name = self.operations().iter().copied().find(|known| *known == name)?;
         let formals: &[&str] = match name {
             "write" | "add" | "enqueue" | "push" => &["value"],
             "cas" => &["old", "new"],

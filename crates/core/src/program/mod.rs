@@ -102,7 +102,6 @@ pub use datum::Datum;
 pub use definition::Definition;
 pub use detect::is_program;
 pub use interpreter::EvalResult;
-pub use keywords::ClientObjectKind;
 pub use limits::MAX_SOURCE_BYTES;
 pub use mistake::{ErrorKind, ProgramError, SourceLocation};
 pub use output::TaggedValues;

@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use super::decisions::Recorder;
 use super::definition::{Definition, Owner};
 use super::limits::{MAX_LETTERED_PROCESSES, MAX_PROCESSES, MIN_PROCESSES};
 use crate::model::{ProcessId, ProcessRange};
@@ -16,6 +17,8 @@ pub struct Setup {
     pub parameters: Vec<i64>,
     /// The indices of the rules that are disabled.
     pub disabled_rules: Vec<u16>,
+    /// Where the interpreter notes its decisions while the checker examines a loop.
+    pub(crate) recorder: Recorder,
     /// The numbers of the processes in each role.
     members: Vec<Range<u16>>,
 }
@@ -34,7 +37,13 @@ impl Setup {
             next = next.saturating_add(count).min(process_count);
             first..next
         });
-        Setup { process_count, parameters, disabled_rules: Vec::new(), members: members.collect() }
+        Setup {
+            process_count,
+            parameters,
+            disabled_rules: Vec::new(),
+            recorder: Recorder::default(),
+            members: members.collect(),
+        }
     }
 
     pub fn role_of(&self, process: ProcessId) -> Owner {

@@ -144,9 +144,10 @@ impl ProgramAlgorithm {
             effects.ignored = Some(ignored("an error in the program has stopped this process"));
             return;
         }
-        let turn =
-            Turn { program: self.program(), setup: &self.setup, env, state, outcome: Outcome::new(effects.draws) };
-        let outcome = turn.take(call);
+        let outcome =
+            Outcome { is_quiet: effects.is_quiet, costliest: effects.costliest, ..Outcome::new(effects.draws) };
+        let outcome = Turn { program: self.program(), setup: &self.setup, env, state, outcome }.take(call);
+        effects.costliest = outcome.costliest;
         add_fuel_used(outcome.fuel_used);
         (effects.draws, effects.buffered) = (outcome.draw_count, effects.buffered || outcome.waits);
         let label_of = |line: u16| self.line_labels.get(usize::from(line).checked_sub(1)?).copied();

@@ -9,7 +9,7 @@ use std::rc::Rc;
 use super::properties::observer_variables;
 use super::stamps::Stamps;
 use crate::model::{Digest, ProcessId, Set};
-use crate::program::decisions::is_recording;
+use crate::program::decisions::Recorder;
 use crate::program::definition::Definition;
 use crate::program::{ErrorKind, EvalResult};
 use crate::sim::DynGlobalState;
@@ -70,6 +70,7 @@ impl Evaluations {
     pub fn recall(
         &mut self,
         program: &Definition,
+        recorder: &Recorder,
         code: u8,
         global: &DynGlobalState<'_>,
         evaluate: &mut dyn FnMut(&mut Reads<'_>) -> Evaluation,
@@ -80,7 +81,7 @@ impl Evaluations {
         let key = self.key(code, global);
         if let Some(Some((known_key, known))) = self.results.get(self.position(key))
             && *known_key == key
-            && !is_recording()
+            && !recorder.is_recording()
         {
             return known.clone();
         }

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use super::process::{ProcessState, ProcessSurroundings};
-use crate::measures::is_only_measuring;
 use crate::program::definition::{Definition, is_visible};
 use crate::program::interpreter::{Interpreter, Memory};
 use crate::program::limits::{MAX_SUBMISSION_VALUES, MAX_WAITING_EVENTS};
@@ -14,7 +13,7 @@ use crate::program::skipped_sends;
 use crate::program::traced_line::TracedLine;
 use crate::program::{Datum, ErrorKind, EvalResult, ProgramError, SourceLocation};
 use crate::sim::HandlerEnv;
-use crate::sim::budget::note_work;
+use crate::sim::budget::Costliest;
 
 /// The timer that ends a `busy for`. No program has this many timers of its own.
 pub const PROCESSING_TIMER: u32 = 255;
@@ -34,7 +33,10 @@ pub struct Outcome {
     pub executed_lines: Vec<u16>,
     /// The executed lines with their results, if [`Outcome::traced`] made this outcome.
     pub line_traces: Option<Vec<TracedLine>>,
+    /// Whether to leave out the executed lines.
+    pub is_quiet: bool,
     pub fuel_used: u32,
+    pub costliest: Costliest,
     /// The number of draws that the process has made in the whole run.
     pub draw_count: u32,
     /// The event, if no handler accepted it.
@@ -142,11 +144,11 @@ impl<'a> Turn<'a> {
         let mut interpreter = Interpreter::new(self.program, self.setup, &mut surroundings, memory);
         interpreter.executed_lines = std::mem::take(&mut outcome.executed_lines);
         interpreter.line_traces = outcome.line_traces.take();
-        interpreter.is_quiet = is_only_measuring();
+        interpreter.is_quiet = outcome.is_quiet;
         let mut result = run(&mut interpreter);
         let fuel_used = interpreter.work();
         let first_line = interpreter.first_line;
-        note_work(|notes| notes.handler.note(fuel_used, first_line));
+        outcome.costliest.note(fuel_used, first_line);
         let Interpreter { outputs, executed_lines, line_traces, skipped_sends: skipped, .. } = interpreter;
         skipped.into_iter().for_each(|send| skipped_sends::note(send, &outputs));
         (outcome.executed_lines, outcome.line_traces) = (executed_lines, line_traces);

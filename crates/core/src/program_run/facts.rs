@@ -14,13 +14,13 @@ use crate::model::{
     CardOf, FailureModel, IndicationKind, LinkGuarantee, MessageFamily, MessageKind, Parameter, ProcessId,
     PseudocodeLine, RoleStyle, Set, Synchrony, Variant,
 };
+use crate::program::TemporalOperator;
 use crate::program::definition::{Definition, MeasureKeyword};
 use crate::program::delays::DelayDraws;
 use crate::program::influence::Factor;
 use crate::program::keywords::ObjectKind;
 use crate::program::setup::Setup;
 use crate::program::syntax::Assumptions;
-use crate::program::{ClientObjectKind, TemporalOperator};
 use crate::sim::prelude::{ClientObject, Hints};
 use crate::sim::search_hints::{RoleFailures, Stated};
 use crate::sim::{
@@ -256,10 +256,10 @@ fn sequential_spec(object: ObjectKind) -> SequentialSpec {
     match object {
         ObjectKind::CasRegister => SequentialSpec::CasRegister,
         ObjectKind::Kv => SequentialSpec::Kv,
-        ObjectKind::Released(ClientObjectKind::Register) => SequentialSpec::Register,
-        ObjectKind::Released(ClientObjectKind::Counter) => SequentialSpec::Counter,
-        ObjectKind::Released(ClientObjectKind::Queue) => SequentialSpec::Queue,
-        ObjectKind::Released(ClientObjectKind::Stack) => SequentialSpec::Stack,
-        ObjectKind::Released(ClientObjectKind::Lock) => SequentialSpec::Mutex,
+        ObjectKind::Register => SequentialSpec::Register,
+        ObjectKind::Counter => SequentialSpec::Counter,
+        ObjectKind::Queue => SequentialSpec::Queue,
+        ObjectKind::Stack => SequentialSpec::Stack,
+        ObjectKind::Lock => SequentialSpec::Mutex,
     }
 }

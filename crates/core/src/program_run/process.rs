@@ -243,7 +243,7 @@ pub fn stored_value<'h>(program: &Definition, host: &'h Host, slot: u16) -> Opti
 
 /// An environment with seed 0, for code that is evaluated outside an event.
 pub fn env_at(me: ProcessId, count: u16, now: Time) -> HandlerEnv {
-    HandlerEnv { me, count, now, seed: 0, has_legacy_rules: false }
+    HandlerEnv { me, count, now, seed: 0 }
 }
 
 /// Runs part of a program on a copy of a process's state.

@@ -14,7 +14,6 @@ use crate::program::mistake::fail;
 use crate::program::output::Agenda;
 use crate::program::setup::Setup;
 use crate::program::{Datum, ErrorKind, ProgramError, PropertyDeclaration, TemporalOperator};
-use crate::sim::budget::note_work;
 use crate::sim::verdict::Skip;
 use crate::sim::{DynGlobalState, FirstViolation, Host, LivenessProgress, Violation};
 
@@ -54,7 +53,7 @@ impl ProgramAlgorithm {
             reads.is_unrepeatable |= changed.is_some();
             evaluation
         });
-        note_work(|notes| notes.handler.note(evaluation.work, evaluation.first_line));
+        global.note_work(|notes| notes.observer.note(evaluation.work, evaluation.first_line));
         changed
     }
 
@@ -76,7 +75,7 @@ impl ProgramAlgorithm {
             evaluation.result = Err(Box::new(ProgramError::clone(&error)));
         }
 
-        note_work(|notes| {
+        global.note_work(|notes| {
             notes.property_steps += u64::from(evaluation.work);
             notes.property.note(evaluation.work, declaration.name.location.line);
         });
@@ -90,7 +89,8 @@ impl ProgramAlgorithm {
         global: &DynGlobalState<'_>,
         evaluate: &mut dyn FnMut(&mut Reads<'_>) -> Evaluation,
     ) -> Evaluation {
-        let evaluation = self.evaluations.borrow_mut().recall(self.program(), code, global, evaluate);
+        let evaluation =
+            self.evaluations.borrow_mut().recall(self.program(), &self.setup.recorder, code, global, evaluate);
         add_fuel_used(evaluation.work);
         evaluation
     }
@@ -218,7 +218,7 @@ impl ProgramAlgorithm {
                     if matches!(skip, Skip::Fails { .. }) {
                         add_violation(NO_ERROR_INDEX, None, "", failure_sentence(&error));
                     }
-                    note_work(|notes| notes.skipped.push((property, skip)));
+                    global.note_work(|notes| notes.skipped.push((property, skip)));
                 }
             }
         }
@@ -276,7 +276,7 @@ impl ProgramAlgorithm {
         let progress = LivenessProgress::Blocked(skip.to_string());
         // A program that assumes no failures doesn't promise any progress after a crash, so nothing is left open.
         if !matches!(skip, Skip::Down(_)) || self.find_unexpected_crash(global).is_none() {
-            note_work(|notes| notes.skipped.push((property, skip)));
+            global.note_work(|notes| notes.skipped.push((property, skip)));
         }
         Some(progress)
     }

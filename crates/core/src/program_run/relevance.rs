@@ -5,7 +5,6 @@ use std::cmp::Ordering;
 use super::algorithm::ProgramAlgorithm;
 use super::process::{ObserverState, ProcessState, StoredRecord};
 use crate::model::{Digest, Set, Synchrony, digest_of};
-use crate::program::decisions::Round;
 use crate::program::definition::{Definition, Event, Owner};
 use crate::program::delays::computed_durations;
 use crate::program::influence::{Factor, Influence, kept_values};
@@ -169,7 +168,8 @@ impl Relevance for ProgramAlgorithm {
     }
 
     fn keeps_deciding_alike(&self, includes_delays: bool, play_round: &mut dyn FnMut()) -> bool {
-        Round::record(play_round).repeats_after(&Round::record(play_round), includes_delays)
+        let recorder = &self.setup.recorder;
+        recorder.record(play_round).repeats_after(&recorder.record(play_round), includes_delays)
     }
 
     fn directions(&self, before: &dyn DynValue, after: &dyn DynValue) -> u64 {

@@ -20,8 +20,7 @@ pub fn trace_lines(program: &Definition, plan: &Plan, step: &ProcessStep<'_>) ->
     // The stored record is taken from the durable variables after the step. They differ only if the step changed them.
     let durable = program.variables_of(setup.role_of(me)).filter(|variable| variable.declaration.is_durable);
     let stored: Vec<Datum> = durable.filter_map(|it| after.variables.get(usize::from(it.slot))).cloned().collect();
-    let env =
-        HandlerEnv { me, count: step.process_count, now: step.step.row.at, seed: plan.seed, has_legacy_rules: false };
+    let env = HandlerEnv { me, count: step.process_count, now: step.step.row.at, seed: plan.seed };
     let run = |draws_before: u32| {
         let call = match step.cause {
             ProcessStepCause::Start => HandlerCall::StartOrRecover(None),

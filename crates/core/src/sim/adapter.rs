@@ -3,9 +3,7 @@
 use std::marker::PhantomData;
 use std::rc::Rc;
 
-use super::additions::{Addition, ErasedRequest, ValueNames};
 use super::appearance::{Appearance, Shape};
-use super::automatic::default_argument;
 use super::compose::describe_indication;
 use super::context::Context;
 use super::contract::{
@@ -16,6 +14,7 @@ use super::effects::HandlerEffects;
 use super::erased::{DynAlgorithm, ForgedMessage, downcast, downcast_mut, downcast_owned};
 use super::facts::AlgorithmFacts;
 use super::held::{Evidence, Holdings, LocalEnv};
+use super::instances::with_instances;
 use super::measure::{Measure, MeasureKind, Sample};
 use super::narration::Narration;
 use super::parts::HandlerEnv;
@@ -25,7 +24,7 @@ use super::search_hints::SearchHints;
 use super::settings_assumption::{SettingsAssumption, declared_hints, unmet_among};
 use super::stack;
 use super::state_row::StateRow;
-use super::telling::{ProcessStep, ProcessStepCause, StepView};
+use super::telling::{ProcessStep, StepView};
 use super::variables::{Options, Variables as _};
 use super::view_spec::ViewSpec;
 use crate::clocks::Timestamp;
@@ -43,8 +42,7 @@ pub struct AlgorithmAdapter<A: Algorithm> {
     facts: AlgorithmFacts<'static>,
     unmet_settings: Vec<SettingsAssumption>,
     search_hints: SearchHints,
-    /// The arguments of the added request, or the argument whose values have names.
-    added_arguments: Vec<Argument>,
+    request_arguments: Vec<Vec<Argument>>,
     measures: Vec<Measure>,
     stable_variables: fn(&A::Stable) -> Vec<Variable>,
     algorithm: PhantomData<A>,
@@ -71,75 +69,40 @@ impl<A: Appearance> AlgorithmAdapter<A> {
     ) -> Rc<dyn DynAlgorithm> {
         let settings = PlanSettings { plan, card: &A::CARD, top_card: None };
         let options = options(&settings);
-        let mut adaptor = AlgorithmAdapter::<A> {
+        let adaptor = AlgorithmAdapter::<A> {
             facts: Self::declared_facts(&settings, &options),
             unmet_settings: unmet_among(A::ASSUMPTIONS, &settings),
-            search_hints: declared_hints(A::ASSUMPTIONS, &settings),
-            added_arguments: Vec::new(),
-            measures: Vec::new(),
+            search_hints: declared_hints(A::PREMISES, &settings),
+            request_arguments: A::request_arguments(&options),
+            measures: A::GAUGES.iter().map(|(name, _)| Measure::new(*name, MeasureKind::Gauge)).collect(),
             options,
             stable_variables,
             algorithm: PhantomData,
         };
-        match const { A::VIEW.addition } {
-            Addition::None => {}
-            Addition::Request(request) if !(request.is_offered)(&adaptor.options) => {}
-            Addition::Request(request) => {
-                adaptor.facts.offers.push(request.kind);
-                adaptor.facts.receivers.push(None);
-                adaptor.added_arguments = request.arguments();
-            }
-            Addition::Gauges(gauges) => {
-                adaptor.measures = gauges.iter().map(|(name, _)| Measure::new(*name, MeasureKind::Gauge)).collect();
-            }
-            Addition::ValueNames(names) => {
-                let range = adaptor.facts.offers[0].argument.filter(|_| settings.number(names.parameter) == 1);
-                adaptor.added_arguments.extend(range.map(|range| names.argument(range)));
-            }
-            Addition::Instances(repetition, with_instances) => {
-                let limit = settings.number(repetition.parameter) as usize;
-                return stack::with_link_layer(with_instances(Rc::new(adaptor), *repetition, limit), plan.stack);
-            }
+        let mut algorithm: Rc<dyn DynAlgorithm> = Rc::new(adaptor);
+        // This is a constant, so the layer is only downloaded with the algorithms that use it.
+        if let Some(repetition) = const { A::REPETITION } {
+            algorithm = with_instances(algorithm, repetition, settings.number(repetition.parameter) as usize);
         }
-        stack::with_link_layer(Rc::new(adaptor), plan.stack)
-    }
-
-    /// The added request, if this offer stands for it.
-    #[inline]
-    fn added_request(offer: u8) -> Option<&'static ErasedRequest> {
-        match const { A::VIEW.addition } {
-            Addition::Request(request) if usize::from(offer) == A::Request::OFFERS.len() => Some(request),
-            _ => None,
-        }
-    }
-
-    /// The names of the requests' values, if the settings turn them on.
-    #[inline]
-    fn value_names(&self) -> Option<&'static ValueNames> {
-        match const { A::VIEW.addition } {
-            Addition::ValueNames(names) if !self.added_arguments.is_empty() => Some(names),
-            _ => None,
-        }
+        stack::with_link_layer(algorithm, plan.stack)
     }
 
     /// Facts that the algorithm declares as constants.
     fn declared_facts(settings: &PlanSettings<'_>, options: &A::Options) -> AlgorithmFacts<'static> {
-        // Runs from documents of versions 1 and 2 have only the kinds of message that those versions knew.
-        let has_legacy_rules = settings.plan.rules_version() <= 2;
-        let kinds = if has_legacy_rules { &A::Message::KINDS[..A::Message::FORMER_KINDS] } else { A::Message::KINDS };
-        let corrections = [(1, A::CORRECTIONS), (2, A::CORRECTIONS_SINCE_2), (3, A::CORRECTIONS_SINCE_3)];
-        let corrections = corrections.iter().flat_map(|(version, rules)| rules.iter().map(|rule| (*version, *rule)));
-        let receivers = (0..A::Request::OFFERS.len() as u8).map(A::Request::receiver);
+        let offer_count = if A::takes_requests(options) { A::Request::OFFERS.len() } else { 0 };
+        let (offers, withheld_offers) = A::Request::OFFERS.split_at(offer_count);
+        let receivers = (0..offer_count as u8).map(A::Request::receiver);
         AlgorithmFacts {
             card: A::CARD,
             uses: A::USES.to_vec(),
-            kinds: kinds.to_vec(),
-            offers: A::Request::OFFERS.to_vec(),
+            kinds: A::message_kinds(options).to_vec(),
+            offers: offers.to_vec(),
+            withheld_offers,
             receivers: receivers.collect(),
             properties: A::properties().iter().map(|property| property.info).collect(),
             forgeries: A::FORGERIES.to_vec(),
             unmet_assumption: A::unmet_assumption(settings),
-            corrections: corrections.collect(),
+            corrections: A::CORRECTIONS.to_vec(),
             hints: Hints { reads_clock: A::reads_clock(options), ..A::HINTS },
             charted: A::CHARTED.to_vec(),
             ends_request: A::ENDS_REQUEST.to_vec(),
@@ -246,18 +209,12 @@ impl<A: Appearance> DynAlgorithm for AlgorithmAdapter<A> {
         env: &HandlerEnv,
         effects: &mut HandlerEffects,
     ) {
-        if let Some(request) = Self::added_request(offer) {
-            let values: Vec<u32> = self.added_arguments.iter().map(|range| range.value_in(argument)).collect();
-            (request.handle)(state, &values, &self.options, env, effects);
-        } else if let Some(request) = A::Request::from_offer(offer, argument) {
+        if let Some(request) = A::Request::from_offer(offer, argument) {
             downcast_mut::<A>(state).on_request(request, &mut Context::new(env, effects, &self.options));
         }
     }
 
     fn refusal(&self, state: &dyn DynValue, offer: u8, argument: u32) -> Option<&'static str> {
-        if let Some(request) = Self::added_request(offer) {
-            return (request.refusal)(state, &self.options);
-        }
         let request = A::Request::from_offer(offer, argument)?;
         downcast::<A>(state).refusal(&request)
     }
@@ -395,20 +352,12 @@ impl<A: Appearance> DynAlgorithm for AlgorithmAdapter<A> {
     }
 
     fn narrate(&self, step: &ProcessStep<'_>) -> Option<Narration> {
-        if let ProcessStepCause::Request { offer, .. } = step.cause
-            && let Some(request) = Self::added_request(offer)
-        {
-            return (request.narrate)(step).or_else(|| {
-                let cause = ProcessStepCause::Request { offer: 0, argument: default_argument(self, 0) };
-                A::narrate(&StepView::from_erased(&ProcessStep { cause, ..*step })?)
-            });
-        }
         A::narrate(&StepView::from_erased(step)?)
     }
 
     fn declared_arguments(&self, offer: u8) -> Option<&[Argument]> {
-        let has_several = Self::added_request(offer).is_some() && self.added_arguments.len() > 1;
-        (has_several || self.value_names().is_some()).then_some(&self.added_arguments)
+        let arguments = self.request_arguments.get(usize::from(offer))?;
+        (!arguments.is_empty()).then_some(arguments)
     }
 
     fn declared_measures(&self) -> &[Measure] {
@@ -416,10 +365,8 @@ impl<A: Appearance> DynAlgorithm for AlgorithmAdapter<A> {
     }
 
     fn samples(&self, state: &dyn DynValue, env: &LocalEnv, samples: &mut Vec<Sample>) {
-        if let Addition::Gauges(gauges) = const { A::VIEW.addition } {
-            for (measure, (_, read)) in (0..).zip(gauges) {
-                samples.extend(read(state.as_any()).map(|value| Sample::new(measure, env.me, value as i64)));
-            }
+        for (measure, (_, read)) in (0..).zip(A::GAUGES) {
+            samples.push(Sample::new(measure, env.me, read(downcast(state)) as i64));
         }
     }
 
@@ -458,8 +405,7 @@ impl<A: Appearance> DynAlgorithm for AlgorithmAdapter<A> {
     }
 
     fn indication(&self, indication: &dyn DynValue) -> (&'static str, IndicationKind, String) {
-        let described = describe_indication::<A::Indication>(indication);
-        let Some(names) = self.value_names() else { return described };
-        (described.0, described.1, (names.sentence)(indication.as_any()).unwrap_or(described.2))
+        let (name, kind, sentence) = describe_indication::<A::Indication>(indication);
+        (name, kind, A::indication_sentence(downcast(indication), &self.options).unwrap_or(sentence))
     }
 }

@@ -15,6 +15,9 @@ use crate::model::process_parts::{PartsData, ProcessParts};
 use crate::model::state_picture::StatePicture;
 use crate::model::{Badge, IndicationKind, ProcessId, ProcessSummary, Role, RoleStyle, Value};
 
+/// The name of a gauge, and the function that reads it from a process.
+pub type Gauge<A> = (&'static str, fn(&A) -> usize);
+
 /// Appearance of an algorithm's processes in pictures and charts. An algorithm runs without any of it: `impl Appearance
 /// for Mine {}` is enough.
 pub trait Appearance: Algorithm {
@@ -27,6 +30,9 @@ pub trait Appearance: Algorithm {
 
     /// Names of the numbers that a chart over time shows of a process, each at most eleven letters long.
     const CHARTED: &'static [&'static str] = &[];
+
+    /// The gauges that measured runs sample after each event of a process.
+    const GAUGES: &'static [Gauge<Self>] = &[];
 
     /// Kinds of indication that end a request: it is over when its process next gives one. If empty, charts show no
     /// requests.
@@ -71,6 +77,12 @@ pub trait Appearance: Algorithm {
     /// A message's fields as labels and popovers show them, if a reader needs another form than the code has.
     fn shown_fields(message: &Self::Message) -> Vec<(&'static str, Value)> {
         message.fields()
+    }
+
+    /// The sentence of an indication, if these options make it differ from the indication's own.
+    fn indication_sentence(indication: &Self::Indication, options: &Self::Options) -> Option<String> {
+        let _ = (indication, options);
+        None
     }
 
     /// What follows from the parameters on screen, such as "R + W > N, so the quorums overlap."

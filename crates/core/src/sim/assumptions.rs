@@ -98,6 +98,8 @@ pub enum UnmetAssumption {
     },
     #[error("assumes that no message arrives twice, but {which} duplicates {} of messages", percent(*share))]
     Duplication { which: AffectedLinks, share: u16 },
+    #[error("assumes that no message arrives twice, but the script duplicates a message")]
+    DuplicateByHand,
     #[error("assumes that no message arrives twice, but stubborn links deliver every message repeatedly")]
     Repeated,
     #[error("assumes that messages arrive in the order they were sent, but {which} can reorder them")]
@@ -109,10 +111,6 @@ pub enum UnmetAssumption {
     #[error("tolerates {} failures, but the script includes {} failures (entry {entry})", tolerated_label(.assumed), .given.label())]
     Failure { assumed: FailureModel, given: FailureModel, entry: usize },
 }
-
-/// A scripted duplicate on reliable links. It has no variant of its own because the released enum can't grow.
-pub const DUPLICATE_BY_HAND: UnmetAssumption =
-    UnmetAssumption::Settings("assumes that no message arrives twice, but the script duplicates a message");
 
 /// A share in thousandths as a percentage, such as `2.5%`.
 pub fn percent(share: u16) -> String {
@@ -382,7 +380,7 @@ impl Plan {
         }
         let has_duplicate = faults.iter().any(|(_, fault)| matches!(fault, Fault::Duplicate { .. }));
         if has_duplicate && card.links >= LinkGuarantee::Perfect && self.stack.is_none() {
-            unmet.push(DUPLICATE_BY_HAND);
+            unmet.push(UnmetAssumption::DuplicateByHand);
         }
         let first_delay = first(delay_clause);
         if card.timing == Synchrony::Synchronous {

@@ -3,8 +3,6 @@
 //! A world keeps its own account, so a recording, a sweep, a test, and a search all reach a limit at the same event.
 //! Only counts are used, never a clock. The account is no part of a world's digest or fingerprint.
 
-use std::cell::RefCell;
-
 use thiserror::Error;
 
 use super::transit::MAX_PENDING;
@@ -71,7 +69,7 @@ impl Limit {
 
 /// The piece of a program that took the most steps at one go.
 #[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Costliest {
+pub struct Costliest {
     steps: u32,
     /// 0 if there is none.
     line: u16,
@@ -85,30 +83,15 @@ impl Costliest {
     }
 }
 
-/// What an interpreter has to say about its work, beyond the total in `DynAlgorithm::fuel_used`.
+/// What an interpreter has to say about its observer and its properties, beyond the total in `DynAlgorithm::fuel_used`.
 #[derive(Default)]
 pub(crate) struct WorkNotes {
-    pub handler: Costliest,
+    pub observer: Costliest,
     pub property: Costliest,
     /// The part of the total that went into properties.
     pub property_steps: u64,
     /// The properties that couldn't be evaluated.
     pub skipped: Vec<(u8, Skip)>,
-}
-
-// These can't be returned, because an algorithm only reports through released types that can't grow.
-thread_local! {
-    static NOTES: RefCell<WorkNotes> = RefCell::default();
-}
-
-/// Adds to the notes on the current event.
-pub(crate) fn note_work(add: impl FnOnce(&mut WorkNotes)) {
-    NOTES.with_borrow_mut(add);
-}
-
-/// Returns the notes, and starts new ones.
-pub(super) fn take_notes() -> WorkNotes {
-    NOTES.take()
 }
 
 /// What a run has used of its budget.
@@ -164,18 +147,15 @@ impl World {
 
     pub(super) fn begin_charging(&mut self) {
         self.account.fuel_before = self.algorithm.fuel_used();
-        if self.account.fuel_before > 0 {
-            take_notes();
-        }
     }
 
     /// Charges the event that has just been counted.
-    pub(super) fn finish_charging(&mut self) {
+    pub(super) fn finish_charging(&mut self, handler: Costliest, notes: WorkNotes) {
         let steps = self.algorithm.fuel_used().wrapping_sub(self.account.fuel_before);
         if steps == 0 {
             return;
         }
-        let WorkNotes { handler, property, property_steps, skipped } = take_notes();
+        let WorkNotes { observer, property, property_steps, skipped } = notes;
         self.record_skips(skipped);
         let (handler_steps, events) = (steps.saturating_sub(property_steps), self.events());
         let is_too_large = self.is_too_large_after(handler_steps);
@@ -186,6 +166,7 @@ impl World {
             account.handler_work += handler_steps;
             account.property_work += property_steps;
             account.handler.note(handler.steps, handler.line);
+            account.handler.note(observer.steps, observer.line);
             account.property.note(property.steps, property.line);
         }
         let exceeded = if is_too_large {

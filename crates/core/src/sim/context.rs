@@ -98,7 +98,7 @@ impl<'a, A: Algorithm> Context<'a, A> {
     #[track_caller]
     fn send_shared(&mut self, to: ProcessId, message: Rc<A::Message>) {
         assert!(to != self.env.me && to.0 < self.env.count, "{} sends to {to}", self.env.me);
-        let kind = if self.env.has_legacy_rules { message.former_kind() } else { message.kind() };
+        let kind = A::message_kind(&message, self.options);
         let sign = message.sign();
         let line = Location::caller().line();
         self.effects.push(Effect::Send { to, message, kind, sign, line });

@@ -10,12 +10,14 @@ use std::hash::Hash;
 
 use super::action::Action;
 use super::context::Context;
+use super::instances::Repetition;
 use super::plan::Plan;
 use super::property::{GlobalState, Property};
-use super::settings_assumption::{SettingsAssumption, unmet_among};
+use super::settings_assumption::{Premise, SettingsAssumption, unmet_among};
 use super::variables::Variables;
 use crate::faults::Fault;
 use crate::history::{Datum, OperationKind, SequentialSpec};
+use crate::model::argument::Argument;
 use crate::model::{Card, IndicationKind, MILLISECOND, MessageKind, ProcessId, ReplyVerdict, Time, Value};
 
 /// Process of an algorithm: the fields of the implementing type are its local variables.
@@ -51,20 +53,21 @@ pub trait Algorithm: Variables + Clone + Eq + Hash + 'static {
     /// the phrase "A says …". Only those that may do harm are listed.
     const FORGERIES: &'static [&'static str] = &[];
 
-    /// Rules that were corrected since documents of version 1 were written, each as a clause that follows "since then":
-    /// "a useful contact resets the counter". Such documents keep their old rules ([`PlanSettings::rules_version`]).
-    const CORRECTIONS: &'static [&'static str] = &[];
-
-    /// Like [`Algorithm::CORRECTIONS`], for rules that were corrected since documents of version 2.
-    const CORRECTIONS_SINCE_2: &'static [&'static str] = &[];
-
-    /// Like [`Algorithm::CORRECTIONS`], for rules that were corrected since documents of version 3.
-    const CORRECTIONS_SINCE_3: &'static [&'static str] = &[];
+    /// Rules that were corrected, oldest first. Each has the last version of documents that keep the old rule
+    /// ([`PlanSettings::rules_version`]), and a clause that follows "since then", such as "a useful contact resets the
+    /// counter".
+    const CORRECTIONS: &'static [(u8, &'static str)] = &[];
 
     /// Assumptions about the settings that only some properties depend on. Each unmet one is reported, and it explains
     /// a violation of those properties only. For an assumption that all properties depend on, implement
     /// [`Algorithm::unmet_assumption`].
     const ASSUMPTIONS: &'static [SettingsAssumption] = &[];
+
+    /// What the checker's default search may take for granted, such as a limit on crashes.
+    const PREMISES: &'static [Premise] = &[];
+
+    /// The names of its instances, if a run can have several of an algorithm that otherwise runs only once.
+    const REPETITION: Option<Repetition> = None;
 
     /// Upon start: returns the initial state.
     fn on_start(ctx: &mut Context<'_, Self>) -> Self;
@@ -91,6 +94,19 @@ pub trait Algorithm: Variables + Clone + Eq + Hash + 'static {
         let _ = (request, ctx);
     }
 
+    /// Whether a run with these options has any requests. If it doesn't, searches and menus don't mention them.
+    fn takes_requests(options: &Self::Options) -> bool {
+        let _ = options;
+        true
+    }
+
+    /// For each kind of request, the arguments that its number stands for, if there are several or their values have
+    /// names. An empty list means the number that [`Request::OFFERS`] declares.
+    fn request_arguments(options: &Self::Options) -> Vec<Vec<Argument>> {
+        let _ = options;
+        Vec::new()
+    }
+
     /// Reason why this request cannot be made just now, in words for the user.
     fn refusal(&self, request: &Self::Request) -> Option<&'static str> {
         let _ = request;
@@ -104,6 +120,18 @@ pub trait Algorithm: Variables + Clone + Eq + Hash + 'static {
             return None;
         }
         unmet_among(Self::ASSUMPTIONS, settings).first().map(|assumption| assumption.clause)
+    }
+
+    /// The kinds of message that a run with these options has, which are the first of [`Message::KINDS`].
+    fn message_kinds(options: &Self::Options) -> &'static [MessageKind] {
+        let _ = options;
+        Self::Message::KINDS
+    }
+
+    /// The index of this message's kind in [`Algorithm::message_kinds`].
+    fn message_kind(message: &Self::Message, options: &Self::Options) -> u16 {
+        let _ = options;
+        message.kind()
     }
 
     /// Whether this process ever writes to stable storage. Losing the disk of one that doesn't breaks no assumption.
@@ -211,15 +239,6 @@ pub trait Message: Clone + Eq + Hash + 'static {
 
     /// Index of this message's kind in [`Message::KINDS`].
     fn kind(&self) -> u16;
-
-    /// Number of leading [`Message::KINDS`] that documents of versions 1 and 2 know. They refer to kinds by index, and
-    /// the link layer's kinds follow these.
-    const FORMER_KINDS: usize = Self::KINDS.len();
-
-    /// Index of this message's kind in documents of versions 1 and 2.
-    fn former_kind(&self) -> u16 {
-        self.kind()
-    }
 
     /// Verdict of a reply: yes, no or nothing new. `None` for other messages.
     fn sign(&self) -> Option<ReplyVerdict> {

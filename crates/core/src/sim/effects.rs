@@ -3,6 +3,7 @@
 use std::panic::Location;
 use std::rc::Rc;
 
+use super::budget::Costliest;
 use super::compose::StableUpdate;
 use super::dyn_value::DynValue;
 use crate::model::{IndicationKind, ProcessId, ReplyVerdict};
@@ -100,6 +101,11 @@ pub struct HandlerEffects {
     pub joined: bool,
     /// Number of random numbers that the process has drawn so far.
     pub draws: u32,
+    /// In a program: the handler that took the most execution steps.
+    pub costliest: Costliest,
+    /// Whether the caller only measures the run, so that a program needn't list its `steps`. It lasts from one event to
+    /// the next.
+    pub is_quiet: bool,
 }
 
 impl HandlerEffects {
@@ -114,6 +120,7 @@ impl HandlerEffects {
         (self.ignored, self.buffered) = (None, false);
         (self.event, self.joined) = (None, false);
         self.draws = draws;
+        self.costliest = Costliest::default();
     }
 
     /// Adds an effect of the algorithm whose handler runs.

@@ -175,13 +175,11 @@ pub trait DynAlgorithm {
         self.wrapped()?.shape(global)
     }
     /// The title of the state picture, if there is one.
-    #[doc(hidden)]
     fn picture_title(&self) -> Option<&str> {
         let declared = Some(self.view_spec().picture).filter(|title| !title.is_empty());
         declared.or_else(|| self.wrapped()?.picture_title())
     }
     /// The state picture. `epoch` is the true time at the start of the run.
-    #[doc(hidden)]
     fn state_picture(&self, global: &DynGlobalState<'_>, epoch: Time) -> Option<StatePicture> {
         self.wrapped()?.state_picture(global, epoch)
     }
@@ -215,7 +213,6 @@ pub trait DynAlgorithm {
         self.wrapped().map_or("next", |inner| inner.timer_name(timer))
     }
     /// The key of a timer that is running in this state, if it has one.
-    #[doc(hidden)]
     fn timer_key(&self, state: &dyn DynValue, timer: u32) -> Option<String> {
         self.wrapped()?.timer_key(state, timer)
     }
@@ -232,7 +229,6 @@ pub trait DynAlgorithm {
         self.wrapped().map_or(Vec::new(), |inner| inner.indication_values(indication))
     }
     /// The arguments of a request, which share the one number that its kind has room for.
-    #[doc(hidden)]
     fn declared_arguments(&self, offer: u8) -> Option<&[Argument]> {
         self.wrapped()?.declared_arguments(offer)
     }
@@ -249,7 +245,6 @@ pub trait DynAlgorithm {
         self.wrapped()?.operation(indication)
     }
     /// The initial state of the monitor that judges the client operations, if the algorithm has one.
-    #[doc(hidden)]
     fn client_monitor(&self) -> Option<Rc<dyn ClientMonitor>> {
         self.wrapped()?.client_monitor()
     }
@@ -268,13 +263,11 @@ pub trait DynAlgorithm {
         StateRow::new(self.role_and_badge(state).0.name)
     }
     /// What Network draws on and beside the process.
-    #[doc(hidden)]
     fn parts(&self, state: &dyn DynValue, env: &LocalEnv) -> ProcessParts {
         let _ = (state, env);
         ProcessParts::default()
     }
     /// Adds the parts of a process that take a look at the other processes or the observer.
-    #[doc(hidden)]
     fn observed_parts(&self, global: &DynGlobalState<'_>, env: &LocalEnv, parts: &mut ProcessParts) {
         if let Some(inner) = self.wrapped() {
             inner.observed_parts(global, env, parts);
@@ -285,7 +278,6 @@ pub trait DynAlgorithm {
         self.tell(step).map(|headline| Narration::new(headline, ""))
     }
     /// The narration of a record's event, if the record's algorithm is known.
-    #[doc(hidden)]
     fn narrate_recorded(&self, event: u32) -> Option<Narration> {
         let _ = event;
         None
@@ -320,7 +312,6 @@ pub trait DynAlgorithm {
         self.wrapped()?.client_result(indication)
     }
     /// In a program that declares roles, the index of this process's role.
-    #[doc(hidden)]
     fn declared_role(&self, process: ProcessId) -> Option<u8> {
         self.wrapped()?.declared_role(process)
     }
@@ -338,7 +329,6 @@ pub trait DynAlgorithm {
         self.wrapped().map_or_else(SearchHints::default, |inner| inner.search_hints())
     }
     /// Which values count when the checker looks for a loop. `None` means that all of them do.
-    #[doc(hidden)]
     fn relevance(&self) -> Option<&dyn Relevance> {
         self.wrapped()?.relevance()
     }

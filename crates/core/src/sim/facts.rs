@@ -22,6 +22,8 @@ pub struct AlgorithmFacts<'a> {
     pub kinds: Vec<MessageKind<&'a str>>,
     /// Kinds of request, indexed by a request's `offer`.
     pub offers: Vec<RequestKind<&'a str>>,
+    /// Kinds of request that only other settings offer.
+    pub withheld_offers: &'static [RequestKind],
     /// For each kind of request, the receiver that its name mentions, if any. May be empty.
     pub receivers: Vec<Option<ProcessId>>,
     pub properties: Vec<PropertyInfo<&'a str>>,
@@ -57,6 +59,7 @@ impl AlgorithmFacts<'_> {
         uses: Vec::new(),
         kinds: Vec::new(),
         offers: Vec::new(),
+        withheld_offers: &[],
         receivers: Vec::new(),
         properties: Vec::new(),
         forgeries: Vec::new(),

@@ -1,10 +1,10 @@
 //! What the observers and properties make of a handler whose result is known, without simulating its event.
 
+use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
 use super::DynGlobalState;
-use super::budget::take_notes;
 use super::client_monitor::{ClientEvent, ClientMonitor, ClientVerdict};
 use super::dyn_value::{DynValue, make_mut};
 use super::parts::Host;
@@ -70,11 +70,9 @@ impl World {
         for indication in indications {
             self.algorithm.observe(make_mut(&mut ghost), process, host.state.as_deref()?, &**indication);
         }
-        let global = DynGlobalState::new(&hosts, &*ghost, self.true_time(), Some(process));
-        let is_program = self.algorithm.fuel_used() > 0;
-        if is_program {
-            take_notes();
-        }
+        let notes = RefCell::default();
+        let mut global = DynGlobalState::new(&hosts, &*ghost, self.true_time(), Some(process));
+        global.notes = Some(&notes);
         let new_ghost = match is_safe {
             true => self.algorithm.watch(&global),
             false => self.algorithm.watch_and_check(&global, self.events(), &mut violations),
@@ -83,7 +81,7 @@ impl World {
         let monitor = self.client_monitor.as_ref().and_then(|monitor| monitor.after(&*self.algorithm, &event));
 
         // A search has to see a state in which a property is skipped, just like one in which it is violated.
-        let is_skipped = is_program && !take_notes().skipped.is_empty();
+        let is_skipped = !notes.into_inner().skipped.is_empty();
         let is_objected = |monitor: &Rc<dyn ClientMonitor>| !matches!(monitor.verdict(), ClientVerdict::Holds);
         let holds =
             violations.len() == self.violations.len() && !is_skipped && !monitor.as_ref().is_some_and(is_objected);

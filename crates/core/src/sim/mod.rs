@@ -15,7 +15,6 @@ pub mod prelude;
 pub(crate) mod act_words;
 mod action;
 mod adapter;
-pub(crate) mod additions;
 pub(crate) mod instances;
 pub(crate) mod appearance;
 pub(crate) mod arguments;

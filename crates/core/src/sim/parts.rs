@@ -19,8 +19,6 @@ pub struct HandlerEnv {
     /// Time on the process's own clock.
     pub now: Time,
     pub seed: u64,
-    /// Whether the run keeps the rules of documents of versions 1 and 2.
-    pub has_legacy_rules: bool,
 }
 
 /// Status of a process.

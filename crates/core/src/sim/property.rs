@@ -10,8 +10,10 @@
 //!   (`losses.rs`).
 //! * Where a mode of the algorithm does not promise a property, its status says so, and not that it holds.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
+use super::budget::WorkNotes;
 use super::contract::Algorithm;
 use super::dyn_value::DynValue;
 use super::held::{Evidence, FindEvidence};
@@ -188,12 +190,20 @@ pub struct DynGlobalState<'a> {
     pub touched: Option<ProcessId>,
     /// Whether nothing will happen any more by itself. Only liveness properties can read it; for others it is false.
     pub over: bool,
+    /// Where a program reports its work, if the caller wants to know.
+    pub(crate) notes: Option<&'a RefCell<WorkNotes>>,
 }
 
 impl<'a> DynGlobalState<'a> {
     /// Global state of a run that goes on, at this true time, after a step of `touched`.
     pub fn new(hosts: &'a [Rc<Host>], ghost: &'a dyn DynValue, now: Time, touched: Option<ProcessId>) -> Self {
-        DynGlobalState { slots: hosts, ghost, now, touched, over: false }
+        DynGlobalState { slots: hosts, ghost, now, touched, over: false, notes: None }
+    }
+
+    pub(crate) fn note_work(&self, add: impl FnOnce(&mut WorkNotes)) {
+        if let Some(notes) = self.notes {
+            add(&mut notes.borrow_mut());
+        }
     }
 
     /// All processes, in order.

@@ -35,8 +35,7 @@ impl World {
         let has_prescribed_draws = self.begin_draws(process);
         let host = Rc::make_mut(&mut self.hosts[process.index()]);
         let Plan { processes: count, seed, .. } = *self.plan;
-        let has_legacy_rules = self.plan.rules_version() <= 2;
-        let env = HandlerEnv { me: process, count, now: host.clock(true_time), seed, has_legacy_rules };
+        let env = HandlerEnv { me: process, count, now: host.clock(true_time), seed };
         step.effects.clear(host.draw_count);
         match &call {
             // Neither is an event of the process, unless it sends (see `causality`).
@@ -99,8 +98,8 @@ impl World {
         let Some(host) = self.host(message.id.to) else { return false };
         let Some(mut state) = host.state.clone() else { return false };
         let Plan { processes: count, seed, .. } = *self.plan;
-        let (now, has_legacy_rules) = (host.clock(self.true_time()), self.plan.rules_version() <= 2);
-        let env = HandlerEnv { me: message.id.to, count, now, seed, has_legacy_rules };
+        let now = host.clock(self.true_time());
+        let env = HandlerEnv { me: message.id.to, count, now, seed };
         let mut effects = HandlerEffects { draws: host.draw_count, ..HandlerEffects::default() };
         self.algorithm.message(make_mut(&mut state), message.claims, message.payload.clone(), &env, &mut effects);
         effects.ignored.is_some()

@@ -10,7 +10,6 @@ pub struct SettingsAssumption {
     pub(super) clause: &'static str,
     is_unmet: fn(&PlanSettings<'_>) -> bool,
     properties: &'static [&'static str],
-    premise: Option<Premise>,
 }
 
 /// An assumption that narrows the checker's default search, which otherwise tries everything that the card allows.
@@ -30,17 +29,10 @@ pub enum Premise {
     OpenEnded,
 }
 
-impl Premise {
-    /// This premise as an entry of `ASSUMPTIONS`.
-    pub const fn assumed(self) -> SettingsAssumption {
-        SettingsAssumption { premise: Some(self), ..SettingsAssumption::new("", &[], |_| false) }
-    }
-}
-
-/// What the premises among these assumptions tell the checker.
-pub(super) fn declared_hints(assumptions: &[SettingsAssumption], settings: &PlanSettings<'_>) -> SearchHints {
+/// What these premises tell the checker.
+pub(super) fn declared_hints(premises: &[Premise], settings: &PlanSettings<'_>) -> SearchHints {
     let mut hints = SearchHints::default();
-    for premise in assumptions.iter().filter_map(|assumption| assumption.premise) {
+    for premise in premises {
         match premise {
             Premise::MaxCrashes(limit) => hints.max_crashes = u8::try_from(limit(settings).max(0)).ok(),
             Premise::Majority => hints.majorities.push(ProcessId::all(settings.processes()).collect()),
@@ -61,7 +53,7 @@ impl SettingsAssumption {
         properties: &'static [&'static str],
         is_unmet: fn(&PlanSettings<'_>) -> bool,
     ) -> Self {
-        SettingsAssumption { clause, is_unmet, properties, premise: None }
+        SettingsAssumption { clause, is_unmet, properties }
     }
 
     /// Names of the properties that aren't guaranteed without this assumption.

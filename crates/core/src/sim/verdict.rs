@@ -1,12 +1,14 @@
 //! When a run says nothing about a property, because a limit cut it short or because the property wasn't judged.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use serde::Serialize;
 use thiserror::Error;
 
-use super::budget::{Limit, take_notes};
+use super::budget::Limit;
 use super::client_monitor::{ClientMonitor, ClientVerdict};
+use super::property::DynGlobalState;
 use super::property::{PropertyKind, PropertyStatus};
 use super::world::World;
 
@@ -94,7 +96,7 @@ pub struct PropertyRemark {
     pub why: String,
 }
 
-/// The verdict on a run that ends in this world. It's a trait so that it stays out of the public API.
+/// The verdict on a run that ends in this world.
 pub trait RunVerdict {
     /// The limit that keeps the run from going on to `max_events` events. A run that has ended by itself or has all its
     /// events isn't cut short, unless it has lost a message for lack of room.
@@ -159,14 +161,17 @@ impl World {
         if let Some(reason) = self.reason_not_judged(property) {
             return Some(Skip::Monitor(reason));
         }
-        take_notes();
+        let notes = RefCell::default();
         match self.algorithm.properties().get(usize::from(property))?.kind {
             PropertyKind::Always => {
-                self.algorithm.check(&self.global_state(None), self.events(), &mut self.violations.clone());
+                let global = DynGlobalState { notes: Some(&notes), ..self.global_state(None) };
+                self.algorithm.check(&global, self.events(), &mut self.violations.clone());
             }
-            PropertyKind::Eventually => _ = self.progress(property),
+            PropertyKind::Eventually => {
+                self.algorithm.progress(property, &DynGlobalState { notes: Some(&notes), ..self.liveness_state() });
+            }
         }
-        take_notes().skipped.into_iter().find(|(skipped, _)| *skipped == property).map(|(_, reason)| reason)
+        notes.into_inner().skipped.into_iter().find(|(skipped, _)| *skipped == property).map(|(_, reason)| reason)
     }
 
     /// Whether some safety property wasn't judged after the last event.

@@ -1,7 +1,6 @@
 //! What an algorithm declares for the run view: the columns of its state table, the labels of its messages, and its
 //! phases.
 
-use super::additions::Addition;
 use super::play::PlaygroundSpec;
 use crate::model::process_parts::NetworkLayout;
 
@@ -45,7 +44,6 @@ pub struct ViewSpec {
     pub(crate) holder_label: Option<&'static str>,
     /// The legend's words for a link of the tree that is used in both directions.
     pub(crate) branch_label: &'static str,
-    pub(crate) addition: Addition,
     /// How Network arranges the processes, with the title of each group.
     pub(crate) layout: (NetworkLayout, &'static [&'static str]),
 }
@@ -92,7 +90,6 @@ impl ViewSpec {
             playground: PlaygroundSpec::new(),
             settings: "",
             badges_form_cut: false,
-            addition: Addition::None,
             holder_label: None,
             layout: (NetworkLayout::Automatic, &[]),
             branch_label: "tree link",

@@ -1,5 +1,6 @@
 //! World: the whole system as one value, and its one transition function.
 
+use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -379,7 +380,7 @@ impl World {
     }
 
     /// Global state for liveness properties, which also ask whether the run is over.
-    fn liveness_state(&self) -> DynGlobalState<'_> {
+    pub(super) fn liveness_state(&self) -> DynGlobalState<'_> {
         DynGlobalState { over: self.is_over(), ..self.global_state(None) }
     }
 
@@ -542,7 +543,9 @@ impl World {
             }
         }
         let old_violation_count = self.violations.len();
-        let global = DynGlobalState::new(&self.hosts, &*self.ghost, self.true_time(), touched);
+        let notes = RefCell::default();
+        let mut global = DynGlobalState::new(&self.hosts, &*self.ghost, self.true_time(), touched);
+        global.notes = Some(&notes);
         let new_ghost = match self.expectation.take() {
             Some(Expectation { is_safe: true, .. }) => self.algorithm.watch(&global),
             _ => self.algorithm.watch_and_check(&global, self.event_count, &mut self.violations),
@@ -555,7 +558,7 @@ impl World {
         }
         self.update_client_monitor(step.row.process, step);
         self.event_count += 1;
-        self.finish_charging();
+        self.finish_charging(step.effects.costliest, notes.into_inner());
         if self.pattern_watch.is_some() {
             self.update_pattern_watch(step);
         }

@@ -33,12 +33,13 @@ fn parse_and_run(text: &str, rng: &mut SeededRng) -> bool {
         }
     };
     let is_for_input = |event| matches!(event, Event::Request(_) | Event::Message(_) | Event::Timer(_));
-    let handlers = Vec::from_iter(program.handlers.iter().filter(|handler| is_for_input(handler.event)));
+    let handlers =
+        Vec::from_iter((0..program.handlers.len()).filter(|index| is_for_input(program.handlers[*index].event)));
     let Ok(mut process) = Process::start(text) else { return true };
     for _ in 0..8 {
-        let Some(handler) = handlers.get(rng.below(handlers.len())).map(|handler| &handler.code) else { break };
-        let arguments: Vec<Datum> = handler.parameters.iter().map(|_| random_datum(rng)).collect();
-        if process.run_event(&program, |interpreter| handle(interpreter, handler, &arguments)).is_err() {
+        let Some(&index) = handlers.get(rng.below(handlers.len())) else { break };
+        let arguments: Vec<Datum> = program.handlers[index].code.parameters.iter().map(|_| random_datum(rng)).collect();
+        if process.run_event(|it| handle(it, &it.program.handlers[index].code, &arguments)).is_err() {
             break;
         }
         assert!(process.effects.iter().filter(|output| !matches!(output, Output::Report(_))).count() <= MAX_EFFECTS);

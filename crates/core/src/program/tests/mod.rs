@@ -73,17 +73,13 @@ on timer again:
 ";
     let mut process = Process::start(text).expect("it starts");
     assert!(effect_texts(&process).is_empty(), "nothing has changed yet");
-    process
-        .run_event(&process.program.clone(), |interpreter| interpreter.start_or_recover(None))
-        .expect("it starts again");
+    process.run_event(|interpreter| interpreter.start_or_recover(None)).expect("it starts again");
     process.request(&[]).expect("it votes");
     let wanted = ["timer 0 in 2000000", "store 2", "12: 0 to B", "12: 0 to C", "indicate 0", "cancel 0", "store 5"];
     assert_eq!(effect_texts(&process), wanted);
     assert_eq!(process.executed_lines, [7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17]);
     // Recovery restores the durable variables only.
-    process
-        .run_event(&process.program.clone(), |interpreter| interpreter.start_or_recover(Some(&[Datum::Number(5)])))
-        .expect("it recovers");
+    process.run_event(|interpreter| interpreter.start_or_recover(Some(&[Datum::Number(5)]))).expect("it recovers");
     assert_eq!((process.variable("term"), process.variable("n")), ("5".to_owned(), "0".to_owned()));
 }
 
@@ -195,10 +191,9 @@ on N(theirs):
 ";
     let mut process = Process::start(text).expect("it starts");
     let mut traces = Vec::new();
-    let program = process.program.clone();
-    let was_handled = process.run_event(&program, |interpreter| {
+    let was_handled = process.run_event(|interpreter| {
         interpreter.line_traces = Some(Vec::new());
-        let was_handled = handle(interpreter, first_request(&program), &[Datum::Number(4)]);
+        let was_handled = handle(interpreter, first_request(interpreter.program), &[Datum::Number(4)]);
         traces = interpreter.line_traces.take().unwrap_or_default();
         was_handled
     });
@@ -212,10 +207,10 @@ on N(theirs):
 fn a_line_with_several_parts_counts_once_for_each_time_that_it_runs() {
     let text = "state: n = 0\non request go:\n    for i in range(3):\n        if i > 0: n += i\n";
     let mut process = Process::start(text).expect("it starts");
-    let (program, mut counts) = (process.program.clone(), Vec::new());
-    let was_handled = process.run_event(&program, |interpreter| {
+    let mut counts = Vec::new();
+    let was_handled = process.run_event(|interpreter| {
         interpreter.line_traces = Some(Vec::new());
-        let was_handled = handle(interpreter, first_request(&program), &[]);
+        let was_handled = handle(interpreter, first_request(interpreter.program), &[]);
         counts.extend(interpreter.line_traces.iter().flatten().map(|trace| (trace.line, trace.run_count)));
         was_handled
     });

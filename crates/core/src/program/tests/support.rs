@@ -80,6 +80,7 @@ impl Surroundings for StubSurroundings {
 /// A started process.
 pub struct Process {
     pub program: Rc<Definition>,
+    pub setup: Setup,
     pub variables: Vec<Datum>,
     pub effects: Vec<Output>,
     /// Lines of the last event.
@@ -90,36 +91,30 @@ impl Process {
     pub fn start(text: &str) -> EvalResult<Process> {
         let program = parse_definition(text).unwrap_or_else(|errors| panic!("{text}\n{}", format_errors(&errors)));
         let mut process = Process {
+            setup: Setup::new(&program, 3, Vec::new()),
             program: Rc::new(program),
             variables: Vec::new(),
             effects: Vec::new(),
             executed_lines: Vec::new(),
         };
-        process.run_event(&process.program.clone(), |interpreter| interpreter.start_or_recover(None))?;
+        process.run_event(|interpreter| interpreter.start_or_recover(None))?;
         Ok(process)
     }
 
     /// Makes the first request of the program.
     pub fn request(&mut self, arguments: &[Datum]) -> EvalResult<bool> {
-        let program = self.program.clone();
-        self.run_event(&program, |interpreter| handle(interpreter, first_request(&program), arguments))
+        self.run_event(|interpreter| handle(interpreter, first_request(interpreter.program), arguments))
     }
 
     /// Runs one event.
-    pub fn run_event<'p, T>(
-        &mut self,
-        program: &'p Definition,
-        event: impl FnOnce(&mut Interpreter<'p, '_>) -> EvalResult<T>,
-    ) -> EvalResult<T> {
+    pub fn run_event<T>(&mut self, event: impl FnOnce(&mut Interpreter<'_, '_>) -> EvalResult<T>) -> EvalResult<T> {
         let mut surroundings = StubSurroundings { draw_count: 0 };
-        // The interpreter borrows it for as long as the program.
-        let setup = Box::leak(Box::new(Setup::new(program, 3, Vec::new())));
         let memory = Memory {
             variables: &mut self.variables,
             agenda: &mut Agenda::default(),
             observer_variables: &mut Vec::new(),
         };
-        let mut interpreter = Interpreter::new(program, setup, &mut surroundings, memory);
+        let mut interpreter = Interpreter::new(&self.program, &self.setup, &mut surroundings, memory);
         let result = event(&mut interpreter);
         (self.effects, self.executed_lines) =
             (std::mem::take(&mut interpreter.outputs), std::mem::take(&mut interpreter.executed_lines));

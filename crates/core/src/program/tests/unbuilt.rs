@@ -3,7 +3,6 @@
 use super::support::{Process, first_request, handle};
 use crate::model::digest_of;
 use crate::program::Datum;
-use crate::program::decisions::Round;
 
 /// Ways to change `log` in the event with the number `n`. Some keep it sorted, and others break its order for a while.
 const CHANGES: &[&str] = &[
@@ -26,8 +25,9 @@ const QUESTIONS: &[&str] = &[
     "set(range(n)) <= log if n > 20 else log == seen[:n] if n > 10 else len(set(n))",
 ];
 
-/// The result, the steps, and the digest of the variables after each event.
-fn outcomes(change: &str, question: &str) -> Vec<String> {
+/// The result, the steps, and the digest of the variables after each event. Recording the decisions turns the shortcuts
+/// off.
+fn outcomes(change: &str, question: &str, is_recorded: bool) -> Vec<String> {
     let change = change.replace("; ", "\n    ");
     let text = format!(
         "language 2\nalgorithm \"Log\"\ndurable: log = []\nstate: n = 0, old = [], other = [], seen = {{}}, result = 0\n\
@@ -35,11 +35,18 @@ fn outcomes(change: &str, question: &str) -> Vec<String> {
          seen = set(log)\n    result = {question}\n"
     );
     let mut process = Process::start(&text).unwrap();
-    let program = process.program.clone();
+    let recorder = process.setup.recorder.clone();
     let mut outcomes = Vec::new();
     for _ in 0..40 {
-        let outcome = process.run_event(&program, |it| Ok((handle(it, first_request(&program), &[]), it.fuel_used)));
-        outcomes.push(format!("{outcome:?} {}", digest_of(&process.variables)));
+        let mut play = || {
+            let outcome = process.run_event(|it| Ok((handle(it, first_request(it.program), &[]), it.fuel_used)));
+            outcomes.push(format!("{outcome:?} {}", digest_of(&process.variables)));
+        };
+        if is_recorded {
+            recorder.record(&mut play);
+        } else {
+            play();
+        }
         for list in process.variables.iter().filter(|value| matches!(value, Datum::List(_))) {
             let items = list.elements().unwrap();
             for element in [Datum::Nothing, Datum::Number(5), Datum::Number(15), Datum::Number(20)] {
@@ -54,8 +61,8 @@ fn outcomes(change: &str, question: &str) -> Vec<String> {
 fn a_shortcut_changes_no_result_no_error_and_no_count_of_steps() {
     for change in CHANGES {
         for question in QUESTIONS {
-            let quick = outcomes(change, question);
-            Round::record(&mut || assert_eq!(quick, outcomes(change, question), "{change}: {question}"));
+            let quick = outcomes(change, question, false);
+            assert_eq!(quick, outcomes(change, question, true), "{change}: {question}");
         }
     }
 }
@@ -73,9 +80,9 @@ fn a_long_log_notices_each_change_to_its_order() {
     let question = "[len(set(log)), 5 in log, 15 in log, 20 in log, old == log[:len(old)], min(log), max(log)]";
     for edit in edits {
         let change = format!("{growth}; {edit}");
-        let quick = outcomes(&change, question);
+        let quick = outcomes(&change, question, false);
         assert!(quick.iter().all(|outcome| !outcome.contains("Err")), "{quick:?}");
-        Round::record(&mut || assert_eq!(quick, outcomes(&change, question), "{edit}"));
+        assert_eq!(quick, outcomes(&change, question, true), "{edit}");
     }
 }
 

@@ -4,8 +4,7 @@ use super::error::{Parsed, ScenarioError, ScenarioProblem, exact_position, malfo
 use super::statements::{Statement, first_word, quoted};
 use crate::model::argument::Argument;
 use crate::sim::DynAlgorithm;
-use crate::sim::additions::added_signature;
-use crate::sim::arguments::arguments_of;
+use crate::sim::arguments::{arguments_of, only_argument};
 
 const MAX_LABEL_CHARS: usize = 40;
 /// An argument can have this many named values or characters.
@@ -135,7 +134,7 @@ impl RequestLabels {
     pub(super) fn errors(&self, algorithm: &dyn DynAlgorithm) -> Vec<ScenarioError> {
         let offers = (0..=u8::MAX).zip(algorithm.offers());
         let mut requests: Vec<_> = offers.map(|(offer, kind)| (kind.name, arguments_of(algorithm, offer))).collect();
-        requests.extend(added_signature(algorithm).filter(|added| !requests.contains(added)));
+        requests.extend(algorithm.facts().withheld_offers.iter().map(|kind| (kind.name, only_argument(kind))));
         let error = |declared: &Declaration| {
             let checked = match &declared.wording {
                 Wording::Request { label, replaced } => check_label(&declared.subject, label, &requests)

@@ -168,8 +168,8 @@ pub fn recovered_state(world: &World, process: ProcessId) -> Option<Rc<dyn DynVa
 
 fn handler_env(world: &World, process: ProcessId) -> Option<HandlerEnv> {
     let plan = world.plan();
-    let (now, has_legacy_rules) = (world.clock(process)?, plan.rules_version() <= 2);
-    Some(HandlerEnv { me: process, count: plan.processes, now, seed: plan.seed, has_legacy_rules })
+    let now = world.clock(process)?;
+    Some(HandlerEnv { me: process, count: plan.processes, now, seed: plan.seed })
 }
 
 /// The time left on the next of these timers. The timer is named unless the column has only one.

@@ -1,6 +1,6 @@
 //! Tells when the user's moves have taken a playground beyond what its algorithm is designed for.
 
-use orrery_core::internal::{DUPLICATE_BY_HAND, unmet_by_actions};
+use orrery_core::internal::unmet_by_actions;
 
 use crate::model::FailureModel;
 use crate::session::shown::Shown;
@@ -22,7 +22,7 @@ pub fn broken_assumption(shown: &Shown) -> Option<&'static str> {
             | UnmetAssumption::Corruption { .. }
             | UnmetAssumption::Flapping { .. }
             | UnmetAssumption::Duplication { .. }
-            | DUPLICATE_BY_HAND => Some("reliable links"),
+            | UnmetAssumption::DuplicateByHand => Some("reliable links"),
             UnmetAssumption::Interference { .. } => Some("bounded delays"),
             _ => None,
         },

@@ -18,6 +18,8 @@ mod view;
 mod words;
 pub use properties::Ghost;
 
+use orrery_core::internal::Repetition;
+
 use crate::algorithms::words::yes_or_no;
 use crate::model::Unhashed;
 use crate::sim::prelude::*;
@@ -138,6 +140,12 @@ impl Algorithm for ThreePhaseCommit {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
+    const REPETITION: Option<Repetition> = Some(Repetition {
+        parameter: "transactions",
+        noun: "transaction",
+        title: "Transaction",
+        refusal: reason::LIMIT_REACHED,
+    });
     const HINTS: Hints = Hints {
         random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT

@@ -1,6 +1,6 @@
 //! The state table, message labels, and phases of three-phase commit.
 
-use orrery_core::internal::{Repetition, kept_in_experiments, view_with_instances};
+use orrery_core::internal::kept_in_experiments;
 
 use super::*;
 use crate::sim::NetworkLayout;
@@ -10,10 +10,7 @@ pub const PRE_COMMITTING: &str = "Phase 2: Pre-commit";
 pub const DECIDING: &str = "Phase 3: Commit or abort";
 pub const TERMINATING: &str = "Termination protocol";
 
-const REPETITION: Repetition =
-    Repetition { parameter: "transactions", noun: "transaction", title: "Transaction", refusal: reason::LIMIT_REACHED };
-
-pub const VIEW: ViewSpec = view_with_instances(&REPETITION)
+pub const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
     .layout(NetworkLayout::Columns, &[])
     .tiers(&[&["coordinator"], &["participant"]])

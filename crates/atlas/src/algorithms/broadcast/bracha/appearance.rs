@@ -1,6 +1,6 @@
 //! How the pictures and the inspector show a process.
 
-use orrery_core::internal::{Repetition, kept_in_experiments, view_with_instances};
+use orrery_core::internal::kept_in_experiments;
 
 use super::*;
 use crate::algorithms::broadcast::words::DELIVERING;
@@ -8,14 +8,11 @@ use crate::algorithms::replication::parts::value_color;
 use crate::sim::{Claim, NetworkLayout, PartItem, PartSymbol, ProcessParts, StatePicture};
 use words::{ECHOING, READYING, SENDING};
 
-const REPETITION: Repetition =
-    Repetition { parameter: "broadcasts", noun: "broadcast", title: "Broadcast", refusal: reason::LIMIT_REACHED };
-
 impl Appearance for Bracha {
     const TAKEAWAY: &'static str =
         "With 3f + 1 processes, ECHO and READY quorums prevent a Byzantine sender from causing a split.";
     const NEXT: &'static str = "pbft";
-    const VIEW: ViewSpec = view_with_instances(&REPETITION)
+    const VIEW: ViewSpec = ViewSpec::new()
         .picture("Quorums")
         .settings(include_str!("settings.tsv"))
         .layout(NetworkLayout::Circle, &["", ""])

@@ -14,6 +14,8 @@ mod properties;
 mod reason;
 mod words;
 
+use orrery_core::internal::Repetition;
+
 use crate::sim::prelude::*;
 
 /// The only process that broadcasts.
@@ -81,8 +83,13 @@ impl Algorithm for Bracha {
     type Ghost = ();
 
     const CARD: Card = card::CARD;
-    const ASSUMPTIONS: &'static [SettingsAssumption] =
-        &[Premise::MaxCrashes(|settings| max_faulty(settings.processes()).into()).assumed()];
+    const REPETITION: Option<Repetition> = Some(Repetition {
+        parameter: "broadcasts",
+        noun: "broadcast",
+        title: "Broadcast",
+        refusal: reason::LIMIT_REACHED,
+    });
+    const PREMISES: &'static [Premise] = &[Premise::MaxCrashes(|settings| max_faulty(settings.processes()).into())];
     const HINTS: Hints = Hints {
         random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT

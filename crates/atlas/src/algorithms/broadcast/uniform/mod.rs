@@ -91,10 +91,9 @@ impl Algorithm for Uniform {
     type Ghost = Deliveries;
 
     const CARD: Card = card::CARD;
-    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::MaxCrashes(|settings| {
+    const PREMISES: &'static [Premise] = &[Premise::MaxCrashes(|settings| {
         i64::from(settings.processes() - 1) / if settings.number("mode") == 0 { 2 } else { 1 }
-    })
-    .assumed()];
+    })];
     const USES: &'static [&'static Card] = &[&reliable::CARD, &heartbeat::CARD];
     const HINTS: Hints = Hints {
         random_reaches_state: false, // Uses no random numbers.

@@ -73,15 +73,13 @@ impl Algorithm for BenOr {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
-    const ASSUMPTIONS: &'static [SettingsAssumption] = &[
-        SettingsAssumption::new(
-            "assumes that at most “failures” processes crash and that fewer than half do, but more crash in this run",
-            &["everybody decides"],
-            |settings| settings.faulty_processes().len() > max_failures(settings),
-        ),
-        Premise::MaxCrashes(|settings| max_failures(settings) as i64).assumed(),
-        Premise::OpenEnded.assumed(),
-    ];
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[SettingsAssumption::new(
+        "assumes that at most “failures” processes crash and that fewer than half do, but more crash in this run",
+        &["everybody decides"],
+        |settings| settings.faulty_processes().len() > max_failures(settings),
+    )];
+    const PREMISES: &'static [Premise] =
+        &[Premise::MaxCrashes(|settings| max_failures(settings) as i64), Premise::OpenEnded];
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
         let mut process = BenOr {

@@ -41,6 +41,8 @@ pub struct General {
     me: ProcessId,
     #[variable(skip)]
     general_count: u16,
+    #[variable(skip)]
+    last_round: u8,
     /// Current round; 0 before the first.
     round: u8,
     /// `val[π]`: the order received along each path.
@@ -91,18 +93,24 @@ pub struct Options {
     repeat: u64,
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Request)]
+pub enum Request {
+    /// Chooses the commander's order for every later repetition: 1 to attack, or 0 to retreat.
+    #[request("order")]
+    Order(#[argument("order", 0..=1, default = 1)] u32),
+}
+
 impl Algorithm for General {
     type Message = Message;
     type Timer = Timer;
-    type Request = NoRequest;
+    type Request = Request;
     type Indication = Decide;
     type Stable = (); // Whoever loses his memory is counted among the traitors.
     type Options = Options;
     type Ghost = ();
 
     const CARD: Card = card::CARD;
-    const ASSUMPTIONS: &'static [SettingsAssumption] =
-        &[Premise::MaxCrashes(|settings| settings.number("m")).assumed()];
+    const PREMISES: &'static [Premise] = &[Premise::MaxCrashes(|settings| settings.number("m"))];
     const FORGERIES: &'static [&'static str] = &["attack", "retreat", "the opposite"];
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
@@ -184,6 +192,25 @@ impl Algorithm for General {
         Some(Message { order, ..message.clone() })
     }
 
+    fn on_request(&mut self, request: Request, ctx: &mut Context<'_, Self>) {
+        if let Some(reason) = self.refusal(&request) {
+            return ctx.ignore(reason);
+        }
+        self.standing_order = Some(if request == Request::Order(1) { Order::Attack } else { Order::Retreat });
+    }
+
+    fn takes_requests(options: &Options) -> bool {
+        options.repeat > 0
+    }
+
+    fn refusal(&self, _: &Request) -> Option<&'static str> {
+        if self.me != COMMANDER {
+            Some(reason::NOT_COMMANDER)
+        } else {
+            (self.round > self.last_round && self.decision.is_none()).then_some(reason::NO_LONGER_TAKES_PART)
+        }
+    }
+
     fn properties() -> &'static [Property<Self>] {
         properties::all()
     }
@@ -194,6 +221,7 @@ impl General {
         General {
             me: ctx.me(),
             general_count: ctx.count(),
+            last_round: ctx.options().rounds,
             round,
             orders: Map::new(),
             decision: None,

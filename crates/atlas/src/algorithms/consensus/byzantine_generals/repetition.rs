@@ -1,9 +1,6 @@
-//! Running the algorithm again on a fixed schedule, and the request that chooses the commander's next order.
-
-use orrery_core::internal::AddedRequest;
+//! Running the algorithm again on a fixed schedule.
 
 use super::*;
-use crate::sim::ProcessStep;
 
 impl General {
     /// The number of times that it has started over.
@@ -30,34 +27,6 @@ impl General {
         } else {
             self.earlier_decisions.get(repetition as usize).copied()
         }
-    }
-}
-
-impl AddedRequest for General {
-    const KIND: RequestKind =
-        RequestKind { name: "order", argument: Some(RequestArgument { name: "order", min: 0, max: 1, default: 1 }) };
-
-    fn is_offered(options: &Options) -> bool {
-        options.repeat > 0
-    }
-
-    fn on_added_request(&mut self, values: &[u32], ctx: &mut Context<'_, Self>) {
-        if let Some(reason) = self.added_refusal(ctx.options()) {
-            return ctx.ignore(reason);
-        }
-        self.standing_order = Some(if values == [1] { Order::Attack } else { Order::Retreat });
-    }
-
-    fn added_refusal(&self, options: &Options) -> Option<&'static str> {
-        if self.me != COMMANDER {
-            Some(reason::NOT_COMMANDER)
-        } else {
-            (self.round > options.rounds && self.decision.is_none()).then_some(reason::NO_LONGER_TAKES_PART)
-        }
-    }
-
-    fn narrate_added(&self, _: &ProcessStep<'_>) -> Option<Narration> {
-        words::new_order(self)
     }
 }
 

@@ -1,6 +1,6 @@
 //! The state table, message labels, and phases of the Byzantine generals.
 
-use orrery_core::internal::{kept_in_experiments, view_with_request};
+use orrery_core::internal::kept_in_experiments;
 
 use super::*;
 use crate::sim::NetworkLayout;
@@ -9,7 +9,7 @@ pub const ORDERING: &str = "Commander’s order";
 pub const RELAYING: &str = "Relay";
 pub const DECIDING: &str = "Decide";
 
-pub const VIEW: ViewSpec = view_with_request::<General>()
+pub const VIEW: ViewSpec = ViewSpec::new()
     .picture("Votes")
     .settings(include_str!("settings.tsv"))
     .layout(NetworkLayout::Circle, &["", ""])

@@ -57,12 +57,13 @@ pub fn narrate(step: &Step<'_>) -> Option<Narration> {
         StepCause::Timer { .. } => {
             Narration::routine(format!("{me} starts round 1 and waits for the commander’s ORDER."))
         }
-        StepCause::Recovery | StepCause::Request(_) => return None,
+        StepCause::Request(_) => return new_order(after),
+        StepCause::Recovery => return None,
     };
     Some(narration.scope(format!("Round {}", after.round)))
 }
 
-pub fn new_order(commander: &General) -> Option<Narration> {
+fn new_order(commander: &General) -> Option<Narration> {
     let order = commander.standing_order?.label();
     let narration = Narration::new(
         format!("{COMMANDER} plans to give the order to {order} the next time round 1 begins."),

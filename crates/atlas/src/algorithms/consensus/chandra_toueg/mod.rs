@@ -114,7 +114,7 @@ impl Algorithm for ChandraToueg {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
-    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::Majority.assumed(), Premise::OpenEnded.assumed()];
+    const PREMISES: &'static [Premise] = &[Premise::Majority, Premise::OpenEnded];
     const HINTS: Hints = Hints {
         random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT

@@ -80,7 +80,7 @@ impl Algorithm for EPaxos {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
-    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::Majority.assumed()];
+    const PREMISES: &'static [Premise] = &[Premise::Majority];
     const HINTS: Hints = Hints { random_reaches_state: false, ..Hints::DEFAULT };
 
     fn on_start(_: &mut Ctx<'_>) -> Self {

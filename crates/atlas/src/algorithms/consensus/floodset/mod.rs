@@ -13,9 +13,6 @@ mod view;
 mod words;
 pub use properties::Ghost;
 
-use orrery_core::internal::AddedRequest;
-
-use crate::sim::ProcessStep;
 use crate::sim::prelude::*;
 
 /// State of a process, with the variables of the pseudocode.
@@ -73,20 +70,26 @@ pub struct Options {
     repeat: u64,
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Request)]
+pub enum Request {
+    /// Chooses the input for every later repetition.
+    #[request("input")]
+    Input(#[argument("value", 0..=99, default = 7)] u32),
+}
+
 type Ctx<'a> = Context<'a, FloodSet>;
 
 impl Algorithm for FloodSet {
     type Message = Message;
     type Timer = Timer;
-    type Request = NoRequest;
+    type Request = Request;
     type Indication = Decision;
     type Stable = (); // Whoever crashes does not come back.
     type Options = Options;
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
-    const ASSUMPTIONS: &'static [SettingsAssumption] =
-        &[Premise::MaxCrashes(|settings| settings.number("failures")).assumed()];
+    const PREMISES: &'static [Premise] = &[Premise::MaxCrashes(|settings| settings.number("failures"))];
     const HINTS: Hints = Hints { random_reaches_state: false, ..Hints::DEFAULT };
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
@@ -151,6 +154,23 @@ impl Algorithm for FloodSet {
             .then_some("assumes that at most f processes crash, but more than f crash in this run")
     }
 
+    fn on_request(&mut self, request: Request, ctx: &mut Ctx<'_>) {
+        if let Some(reason) = self.refusal(&request) {
+            return ctx.ignore(reason);
+        }
+        let Request::Input(value) = request;
+        self.next_input = Some(value);
+        self.take_input();
+    }
+
+    fn takes_requests(options: &Options) -> bool {
+        options.repeat > 0
+    }
+
+    fn refusal(&self, _: &Request) -> Option<&'static str> {
+        self.values.is_empty().then_some(reason::NO_LONGER_TAKES_PART)
+    }
+
     fn properties() -> &'static [Property<Self>] {
         properties::all()
     }
@@ -161,31 +181,6 @@ impl Algorithm for FloodSet {
 
     fn watch(view: &GlobalState<'_, Self>) -> Option<Ghost> {
         properties::with_new_input(view)
-    }
-}
-
-impl AddedRequest for FloodSet {
-    const KIND: RequestKind =
-        RequestKind { name: "input", argument: Some(RequestArgument { name: "value", min: 0, max: 99, default: 7 }) };
-
-    fn is_offered(options: &Options) -> bool {
-        options.repeat > 0
-    }
-
-    fn on_added_request(&mut self, values: &[u32], ctx: &mut Ctx<'_>) {
-        if let Some(reason) = self.added_refusal(ctx.options()) {
-            return ctx.ignore(reason);
-        }
-        self.next_input = values.first().copied();
-        self.take_input();
-    }
-
-    fn added_refusal(&self, _: &Options) -> Option<&'static str> {
-        self.values.is_empty().then_some(reason::NO_LONGER_TAKES_PART)
-    }
-
-    fn narrate_added(&self, step: &ProcessStep<'_>) -> Option<Narration> {
-        words::new_input(step.process, self)
     }
 }
 

@@ -1,14 +1,14 @@
 //! The state table, message labels, and phases of FloodSet.
 
 use crate::sim::NetworkLayout;
-use orrery_core::internal::{kept_in_experiments, view_with_request};
+use orrery_core::internal::kept_in_experiments;
 
 use super::*;
 
 pub const FLOODING: &str = "Exchange values";
 pub const DECIDING: &str = "Decide";
 
-pub const VIEW: ViewSpec = view_with_request::<FloodSet>()
+pub const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
     .layout(NetworkLayout::Rows, &[""])
     .playground(kept_in_experiments(&["repeat"], PlaygroundSpec::new().manual().parameters(&[("repeat", 60)])))

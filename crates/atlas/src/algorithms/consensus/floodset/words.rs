@@ -17,6 +17,7 @@ pub fn narrate(step: &StepView<'_, FloodSet>) -> Option<Narration> {
                  needs f + 1 rounds to tolerate f crashes.",
             ));
         }
+        StepCause::Request(_) => return new_input(me, after),
         StepCause::Recovery => {
             return Some(Narration::new(
                 format!("{me} recovers but no longer takes part."),
@@ -108,7 +109,7 @@ pub fn narrate(step: &StepView<'_, FloodSet>) -> Option<Narration> {
     Some(narration.scope(format!("Round {round}")))
 }
 
-pub fn new_input(me: ProcessId, process: &FloodSet) -> Option<Narration> {
+fn new_input(me: ProcessId, process: &FloodSet) -> Option<Narration> {
     let input = process.next_input?;
     let narration = Narration::new(
         format!("{me} will use {input} as its input the next time round 1 begins."),

@@ -196,9 +196,9 @@ impl Algorithm for HotStuff {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
-    const ASSUMPTIONS: &'static [SettingsAssumption] = &[
-        Premise::MaxCrashes(|settings| (settings.processes() - quorum_size(settings.processes())).into()).assumed(),
-        Premise::OpenEnded.assumed(),
+    const PREMISES: &'static [Premise] = &[
+        Premise::MaxCrashes(|settings| (settings.processes() - quorum_size(settings.processes())).into()),
+        Premise::OpenEnded,
     ];
     const HINTS: Hints = Hints { random_reaches_state: false, ..Hints::DEFAULT };
     const FORGERIES: &'static [&'static str] = messages::FORGERIES;

@@ -94,7 +94,7 @@ impl Algorithm for MultiPaxos {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
-    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::Majority.assumed(), Premise::OpenEnded.assumed()];
+    const PREMISES: &'static [Premise] = &[Premise::Majority, Premise::OpenEnded];
     const HINTS: Hints = Hints {
         random_reaches_state: false, // It only says how long a process waits for a leader.
         clients_see: Some(ClientObject { spec: SequentialSpec::Register, initial: Some(0) }),

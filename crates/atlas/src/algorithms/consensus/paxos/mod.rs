@@ -129,7 +129,7 @@ impl Algorithm for Paxos {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
-    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::Majority.assumed()];
+    const PREMISES: &'static [Premise] = &[Premise::Majority];
     const HINTS: Hints = Hints {
         random_reaches_state: false, // They only say how long a proposer waits.
         clients_see: Some(ClientObject { spec: SequentialSpec::CasRegister, initial: None }),

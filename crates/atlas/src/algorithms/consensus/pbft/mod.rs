@@ -146,18 +146,16 @@ impl Algorithm for Pbft {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
-    const ASSUMPTIONS: &'static [SettingsAssumption] = &[
-        Premise::MaxCrashes(|settings| (i64::from(replica_count(settings)) - 1) / 3).assumed(),
-        Premise::OpenEnded.assumed(),
-    ];
+    const PREMISES: &'static [Premise] =
+        &[Premise::MaxCrashes(|settings| (i64::from(replica_count(settings)) - 1) / 3), Premise::OpenEnded];
     const HINTS: Hints = Hints {
         random_reaches_state: false,
         clients_see: Some(ClientObject { spec: SequentialSpec::Register, initial: Some(0) }),
         ..Hints::DEFAULT
     };
-    const CORRECTIONS_SINCE_2: &'static [&'static str] = &[
-        "a PRE-PREPARE that arrives early is held until its NEW-VIEW arrives",
-        "only requests that come directly from a client are forwarded to the primary",
+    const CORRECTIONS: &'static [(u8, &'static str)] = &[
+        (2, "a PRE-PREPARE that arrives early is held until its NEW-VIEW arrives"),
+        (2, "only requests that come directly from a client are forwarded to the primary"),
     ];
     const FORGERIES: &'static [&'static str] = &["another number", "another value", "nothing"];
 

@@ -399,6 +399,8 @@ pub struct Options {
     pub(super) lease: bool,
     /// Whether a lease is counted in heartbeats instead of time: only in documents of versions 1 and 2.
     pub(super) lease_in_rounds: bool,
+    /// Whether messages have the kinds that documents of versions 1 and 2 know.
+    pub(super) has_former_kinds: bool,
     /// With leases: votes although it hears from its leader.
     pub(super) disloyal: bool,
     /// 0: no snapshots.
@@ -443,6 +445,7 @@ impl crate::sim::prelude::Options for Options {
             check_quorum: is_on("check-quorum") || keeps_to_leader && settings.rules_version() > 2,
             lease: is_on("lease"),
             lease_in_rounds: settings.rules_version() <= 2,
+            has_former_kinds: settings.rules_version() <= 2,
             disloyal: settings.variant("disloyal"),
             snapshot_after: u32::try_from(settings.number("snapshot-after")).unwrap_or(0),
             members: match u16::try_from(settings.number("members")) {

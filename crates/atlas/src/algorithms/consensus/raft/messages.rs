@@ -71,6 +71,22 @@ impl Message {
     }
 }
 
+impl Message {
+    /// The number of kinds that documents of versions 1 and 2 know. They refer to kinds by index, and the link layer's
+    /// kinds follow these.
+    pub(super) const FORMER_KIND_COUNT: usize = 5;
+
+    /// The index of this message's kind in those documents.
+    pub(super) fn former_kind(&self) -> u16 {
+        match self {
+            Message::PreVote { .. } => 0,
+            Message::PreVoted { .. } => 1,
+            Message::InstallSnapshot { .. } => 2,
+            other => sim::Message::kind(other),
+        }
+    }
+}
+
 impl sim::Message for Message {
     const KINDS: &'static [MessageKind] = &[
         MessageKind::new("RequestVote", "RV", MessageFamily::Ask),
@@ -82,7 +98,6 @@ impl sim::Message for Message {
         MessageKind::new("PreVoteResponse", "PVR", MessageFamily::Answer),
         MessageKind::new("InstallSnapshot", "IS", MessageFamily::Payload),
     ];
-    const FORMER_KINDS: usize = 5;
 
     fn kind(&self) -> u16 {
         match self {
@@ -93,15 +108,6 @@ impl sim::Message for Message {
             Message::PreVote { .. } => 5,
             Message::PreVoted { .. } => 6,
             Message::InstallSnapshot { .. } => 7,
-        }
-    }
-
-    fn former_kind(&self) -> u16 {
-        match self {
-            Message::PreVote { .. } => 0,
-            Message::PreVoted { .. } => 1,
-            Message::InstallSnapshot { .. } => 2,
-            other => other.kind(),
         }
     }
 

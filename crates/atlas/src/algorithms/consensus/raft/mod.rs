@@ -121,23 +121,18 @@ impl Algorithm for Raft {
         clients_see: Some(ClientObject { spec: SequentialSpec::Register, initial: Some(0) }),
         ..Hints::DEFAULT
     };
-    const CORRECTIONS: &'static [&'static str] = &[
-        "a candidate resends RequestVote to servers that haven’t replied",
-        "the leader resends entries that a follower acknowledged and then lost",
+    const CORRECTIONS: &'static [(u8, &'static str)] = &[
+        (1, "a candidate resends RequestVote to servers that haven’t replied"),
+        (1, "the leader resends entries that a follower acknowledged and then lost"),
+        (2, "a lease expires after a fixed time, no matter how few heartbeats the leader has sent"),
+        (2, "with pre-vote or leases, a leader steps down if it doesn’t hear from a majority"),
     ];
-    const CORRECTIONS_SINCE_2: &'static [&'static str] = &[
-        "a lease expires after a fixed time, no matter how few heartbeats the leader has sent",
-        "with pre-vote or leases, a leader steps down if it doesn’t hear from a majority",
-    ];
-    const ASSUMPTIONS: &'static [SettingsAssumption] = &[
-        SettingsAssumption::new(
-            "assumes that all clocks run at the same rate when “lease” is 1, but in this run they don’t",
-            &["reads are current"],
-            |settings| settings.number("lease") == 1 && !settings.clocks_have_same_rate(),
-        ),
-        Premise::Majority.assumed(),
-        Premise::OpenEnded.assumed(),
-    ];
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[SettingsAssumption::new(
+        "assumes that all clocks run at the same rate when “lease” is 1, but in this run they don’t",
+        &["reads are current"],
+        |settings| settings.number("lease") == 1 && !settings.clocks_have_same_rate(),
+    )];
+    const PREMISES: &'static [Premise] = &[Premise::Majority, Premise::OpenEnded];
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         ctx.step(label::START);
@@ -286,6 +281,15 @@ impl Algorithm for Raft {
 
     fn reads_clock(options: &Options) -> bool {
         options.lease
+    }
+
+    fn message_kinds(options: &Options) -> &'static [MessageKind] {
+        let kinds = <Message as crate::sim::Message>::KINDS;
+        if options.has_former_kinds { &kinds[..Message::FORMER_KIND_COUNT] } else { kinds }
+    }
+
+    fn message_kind(message: &Message, options: &Options) -> u16 {
+        if options.has_former_kinds { message.former_kind() } else { crate::sim::Message::kind(message) }
     }
 
     fn properties() -> &'static [Property<Self>] {

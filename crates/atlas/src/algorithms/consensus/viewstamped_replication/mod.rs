@@ -96,14 +96,14 @@ impl Algorithm for ViewstampedReplication {
         clients_see: Some(ClientObject { spec: SequentialSpec::Register, initial: Some(0) }),
         ..Hints::DEFAULT
     };
-    const ASSUMPTIONS: &'static [SettingsAssumption] = &[
-        SettingsAssumption::new(
-            "assumes that the timeout is longer than the time between heartbeats",
-            &["every operation ends", "replicas catch up"],
-            |settings| settings.number("timeout") <= settings.number("heartbeat"),
-        ),
-        Premise::MaxCrashes(|settings| i64::from(ReplicaGroup::from_settings(settings).0 - 1) / 2).assumed(),
-        Premise::OpenEnded.assumed(),
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[SettingsAssumption::new(
+        "assumes that the timeout is longer than the time between heartbeats",
+        &["every operation ends", "replicas catch up"],
+        |settings| settings.number("timeout") <= settings.number("heartbeat"),
+    )];
+    const PREMISES: &'static [Premise] = &[
+        Premise::MaxCrashes(|settings| i64::from(ReplicaGroup::from_settings(settings).0 - 1) / 2),
+        Premise::OpenEnded,
     ];
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {

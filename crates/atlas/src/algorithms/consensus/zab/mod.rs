@@ -114,15 +114,15 @@ impl Algorithm for Zab {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
-    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::Majority.assumed(), Premise::OpenEnded.assumed()];
+    const PREMISES: &'static [Premise] = &[Premise::Majority, Premise::OpenEnded];
     const HINTS: Hints = Hints {
         random_reaches_state: false, // It only says how long a process waits for a leader.
         clients_see: Some(ClientObject { spec: SequentialSpec::Register, initial: Some(0) }),
         ..Hints::DEFAULT
     };
 
-    const CORRECTIONS_SINCE_2: &'static [&'static str] =
-        &["followers reply to PING, and a leader steps down if it doesn’t hear from a majority"];
+    const CORRECTIONS: &'static [(u8, &'static str)] =
+        &[(2, "followers reply to PING, and a leader steps down if it doesn’t hear from a majority")];
 
     /// Process A is the first leader.
     fn on_start(ctx: &mut Ctx<'_>) -> Self {

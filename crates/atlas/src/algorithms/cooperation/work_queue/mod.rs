@@ -153,13 +153,15 @@ impl Algorithm for WorkQueue {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
-    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::OpenEnded.assumed()];
+    const PREMISES: &'static [Premise] = &[Premise::OpenEnded];
     const HINTS: Hints = Hints {
         random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT
     };
-    const CORRECTIONS_SINCE_2: &'static [&'static str] =
-        &["the storage service makes a payment and records it in one atomic step, so a crash can't separate the two"];
+    const CORRECTIONS: &'static [(u8, &'static str)] = &[(
+        2,
+        "the storage service makes a payment and records it in one atomic step, so a crash can't separate the two",
+    )];
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         match ctx.me() {

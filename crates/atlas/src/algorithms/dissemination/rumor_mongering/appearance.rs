@@ -1,8 +1,6 @@
 //! How the pictures and the inspector show a process.
 
-use std::any::Any;
-
-use orrery_core::internal::view_with_gauges;
+use orrery_core::internal::Gauge;
 
 use super::*;
 use crate::sim::{NetworkLayout, PartItem, PartStyle, PartSymbol, ProcessParts};
@@ -10,7 +8,11 @@ use crate::sim::{NetworkLayout, PartItem, PartStyle, PartSymbol, ProcessParts};
 impl Appearance for RumorMongering {
     const TAKEAWAY: &'static str = "Gossip reaches most processes in O(log N) rounds, but it can miss a few of them.";
     const NEXT: &'static str = "plumtree";
-    const VIEW: ViewSpec = view_with_gauges(&[("rumors_heard", heard_count), ("rumors_spreading", spreading_count)])
+    const GAUGES: &'static [Gauge<Self>] = &[
+        ("rumors_heard", |process| process.known.len()),
+        ("rumors_spreading", |process| process.infective_items().count()),
+    ];
+    const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().processes(20).parameters(&[("k", 3)]).every(60))
         .layout(NetworkLayout::Crowd, &[])
@@ -108,14 +110,6 @@ impl Appearance for RumorMongering {
 }
 
 /// With a single rumor, the total of this gauge is the number of processes that have it.
-fn heard_count(state: &dyn Any) -> Option<usize> {
-    Some(state.downcast_ref::<RumorMongering>()?.known.len())
-}
-
-fn spreading_count(state: &dyn Any) -> Option<usize> {
-    Some(state.downcast_ref::<RumorMongering>()?.infective_items().count())
-}
-
 impl Variables for RumorMongering {
     fn variables(&self) -> Vec<Variable> {
         let Self { known, quiet_rounds, is_timer_armed, round_offset: _, fixed_partners: partners, options: _ } = self;

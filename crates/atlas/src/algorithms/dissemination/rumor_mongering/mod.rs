@@ -127,11 +127,14 @@ impl Algorithm for RumorMongering {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
-    const CORRECTIONS: &'static [&'static str] = &[
-        "a useful contact resets the counter",
-        "a push counts as useful if it arrives in the same round in which the peer first received the rumor",
-        "a process answers a pull only with rumors that it is still spreading, and it loses interest by the same \
+    const CORRECTIONS: &'static [(u8, &'static str)] = &[
+        (1, "a useful contact resets the counter"),
+        (1, "a push counts as useful if it arrives in the same round in which the peer first received the rumor"),
+        (
+            1,
+            "a process answers a pull only with rumors that it is still spreading, and it loses interest by the same \
          rules as a process that pushes",
+        ),
     ];
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {

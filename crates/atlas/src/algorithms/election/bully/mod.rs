@@ -100,7 +100,7 @@ impl Algorithm for Bully {
     type Ghost = ();
 
     const CARD: Card = card::CARD;
-    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::QuietRestarts.assumed()];
+    const PREMISES: &'static [Premise] = &[Premise::QuietRestarts];
     const HINTS: Hints = Hints {
         random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT

@@ -112,9 +112,9 @@ impl Algorithm for Heartbeat {
     type Ghost = Unhashed<Option<Time>>;
 
     const CARD: Card = CARD;
-    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::OpenEnded.assumed()];
-    const CORRECTIONS_SINCE_3: &'static [&'static str] =
-        &["a process that recovers raises its sequence number before it sends its first message"];
+    const PREMISES: &'static [Premise] = &[Premise::OpenEnded];
+    const CORRECTIONS: &'static [(u8, &'static str)] =
+        &[(3, "a process that recovers raises its sequence number before it sends its first message")];
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
         Self::start_after(0, ctx)

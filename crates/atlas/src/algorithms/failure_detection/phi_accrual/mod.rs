@@ -100,7 +100,7 @@ impl Algorithm for PhiAccrual {
     type Ghost = ();
 
     const CARD: Card = card::CARD;
-    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::MinimumDelay.assumed(), Premise::OpenEnded.assumed()];
+    const PREMISES: &'static [Premise] = &[Premise::MinimumDelay, Premise::OpenEnded];
     const HINTS: Hints = Hints { reads_clock: true, random_reaches_state: false, ..Hints::DEFAULT };
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {

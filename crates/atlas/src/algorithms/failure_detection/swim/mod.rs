@@ -98,15 +98,12 @@ impl Algorithm for Swim {
     type Ghost = ();
 
     const CARD: Card = card::CARD;
-    const ASSUMPTIONS: &'static [SettingsAssumption] = &[
-        SettingsAssumption::new(
-            "assumes that a period is at least three times the timeout so that helpers can reply in time",
-            &["accuracy", "suspicions end"],
-            |settings| settings.number("period") < 3 * settings.number("timeout"),
-        ),
-        Premise::ReliableWhenTimed.assumed(),
-        Premise::OpenEnded.assumed(),
-    ];
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[SettingsAssumption::new(
+        "assumes that a period is at least three times the timeout so that helpers can reply in time",
+        &["accuracy", "suspicions end"],
+        |settings| settings.number("period") < 3 * settings.number("timeout"),
+    )];
+    const PREMISES: &'static [Premise] = &[Premise::ReliableWhenTimed, Premise::OpenEnded];
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {
         let alive = Belief { status: Status::Alive, incarnation: 0 };

@@ -158,8 +158,8 @@ impl Algorithm for LeaseLock {
         // The four messages are GRANT, READ, VALUE, and WRITE.
         |settings| settings.micros("work") + 4 * settings.longest_delay().unwrap_or(0) >= settings.micros("lease"),
     )];
-    const CORRECTIONS_SINCE_3: &'static [&'static str] =
-        &["a client that is granted the lock twice releases it with the newer token"];
+    const CORRECTIONS: &'static [(u8, &'static str)] =
+        &[(3, "a client that is granted the lock twice releases it with the newer token")];
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         match ctx.me() {

@@ -109,9 +109,11 @@ impl Algorithm for Maekawa {
         clients_see: Some(ClientObject { spec: SequentialSpec::Mutex, initial: None }),
         ..Hints::DEFAULT
     };
-    const CORRECTIONS_SINCE_2: &'static [&'static str] =
-        &["thirteen processes have quorums of four, as in the paper, rather than the quorums of seven that a grid \
-           would give"];
+    const CORRECTIONS: &'static [(u8, &'static str)] = &[(
+        2,
+        "thirteen processes have quorums of four, as in the paper, rather than the quorums of seven that a grid \
+           would give",
+    )];
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         let build_quorum = if ctx.options().thirteen_in_grid { quorums::grid_quorum } else { quorum_of };

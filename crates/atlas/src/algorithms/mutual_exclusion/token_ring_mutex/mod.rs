@@ -81,7 +81,7 @@ impl Algorithm for TokenRingMutex {
     type Ghost = ();
 
     const CARD: Card = card::CARD;
-    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::OpenEnded.assumed()];
+    const PREMISES: &'static [Premise] = &[Premise::OpenEnded];
     const HINTS: Hints = Hints {
         random_reaches_state: false, // Uses no random numbers.
         clients_see: Some(ClientObject { spec: SequentialSpec::Mutex, initial: None }),

@@ -177,9 +177,9 @@ impl Algorithm for Dynamo {
             |settings| settings.number("sloppy") == 1 && settings.processes() > replica_count(settings),
         ),
     ];
-    const CORRECTIONS_SINCE_3: &'static [&'static str] = &[
-        "a fallback node deletes a hint on the ACK of any HANDOFF that carried it",
-        "the properties tell two writes apart even if a new disk has given them the same dot",
+    const CORRECTIONS: &'static [(u8, &'static str)] = &[
+        (3, "a fallback node deletes a hint on the ACK of any HANDOFF that carried it"),
+        (3, "the properties tell two writes apart even if a new disk has given them the same dot"),
     ];
 
     fn on_start(ctx: &mut Ctx<'_>) -> Self {

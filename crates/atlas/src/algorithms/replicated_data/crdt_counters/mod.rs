@@ -114,7 +114,7 @@ impl Algorithm for CrdtCounters {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
-    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::OpenEnded.assumed()];
+    const PREMISES: &'static [Premise] = &[Premise::OpenEnded];
     const HINTS: Hints = Hints {
         reads_clock: true,           // Timestamps do.
         random_reaches_state: false, // Uses no random numbers.

@@ -1,7 +1,5 @@
 //! How the pictures and the inspector show a replica.
 
-use orrery_core::internal::view_with_value_names;
-
 use super::*;
 
 use crate::sim::{NetworkLayout, PartItem, ProcessParts};
@@ -10,7 +8,7 @@ impl Appearance for CrdtOrSet {
     const TAKEAWAY: &'static str =
         "In an OR-Set, a remove affects only the adds it has observed, so a concurrent add wins.";
     const NEXT: &'static str = "crdt-rga";
-    const VIEW: ViewSpec = view_with_value_names(&naming::VALUE_NAMES)
+    const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
         .layout(NetworkLayout::Rows, &[""])
         .playground(
@@ -35,6 +33,10 @@ impl Appearance for CrdtOrSet {
         ])
         .scenarios(&[ScenarioView::of(&["tags-after-crash", "tag-reuse"]).columns(&["S", "T", "n", "value"])]);
     const CHARTED: &'static [&'static str] = &["elements", "removed"];
+
+    fn indication_sentence(indication: &Indication, options: &Options) -> Option<String> {
+        if options.items { naming::item_sentence(indication) } else { None }
+    }
 
     fn role(&self) -> Role {
         Role { name: "replica", style: RoleStyle::Plain }

@@ -19,6 +19,8 @@ mod words;
 pub use properties::Ghost;
 
 use super::state_based::{Replica, RoundRobin, Timer, merge_entries};
+use orrery_core::internal::Argument;
+
 use crate::sim::prelude::*;
 use naming::Naming;
 use tombstones::Tombstones;
@@ -129,7 +131,7 @@ impl Algorithm for CrdtOrSet {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
-    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::OpenEnded.assumed()];
+    const PREMISES: &'static [Premise] = &[Premise::OpenEnded];
     const HINTS: Hints = Hints {
         random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT
@@ -171,6 +173,10 @@ impl Algorithm for CrdtOrSet {
             Request::Add(_) => None,
             Request::Remove(element) => (!self.state.crdt.lookup(*element)).then_some(reason::NOT_IN_SET),
         }
+    }
+
+    fn request_arguments(options: &Options) -> Vec<Vec<Argument>> {
+        if options.items { naming::item_arguments() } else { Vec::new() }
     }
 
     fn properties() -> &'static [Property<Self>] {

@@ -1,15 +1,12 @@
 //! How a run writes its elements: as numbers, or as the items of a shopping list.
 
-use std::any::Any;
+use orrery_core::internal::{Argument, only_argument};
 
-use orrery_core::internal::ValueNames;
-
-use super::Indication;
+use super::{Indication, Request};
+use crate::sim::Request as _;
 
 /// The elements from 1 up. They're all singular, so that they fit the same sentences.
 const ITEMS: [&str; 9] = ["milk", "tea", "rice", "jam", "salt", "oil", "ham", "soap", "corn"];
-
-pub(super) const VALUE_NAMES: ValueNames = ValueNames { parameter: "items", names: &ITEMS, sentence: update_sentence };
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Naming {
@@ -33,8 +30,15 @@ impl Naming {
     }
 }
 
-fn update_sentence(indication: &dyn Any) -> Option<String> {
-    match *indication.downcast_ref::<Indication>()? {
+/// The argument of each request, with the items as the names of its values.
+pub(super) fn item_arguments() -> Vec<Vec<Argument>> {
+    let mut arguments: Vec<_> = Request::OFFERS.iter().map(only_argument).collect();
+    arguments.iter_mut().flatten().for_each(|argument| argument.value_names = &ITEMS);
+    arguments
+}
+
+pub(super) fn item_sentence(indication: &Indication) -> Option<String> {
+    match *indication {
         Indication::Add { element } => Some(format!("adds {}", Naming::Items.name(element))),
         Indication::Remove { element } => Some(format!("removes {}", Naming::Items.name(element))),
         Indication::Merge { .. } => None,

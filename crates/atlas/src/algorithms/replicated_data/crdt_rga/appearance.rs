@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use orrery_core::internal::{cell_items, view_with_request};
+use orrery_core::internal::cell_items;
 
 use super::*;
 use crate::sim::{ProcessParts, StatePicture};
@@ -11,7 +11,7 @@ impl Appearance for CrdtRga {
     const TAKEAWAY: &'static str =
         "When edits refer to unique IDs instead of positions, all replicas converge on the same text.";
     const NEXT: &'static str = "operational-transformation";
-    const VIEW: ViewSpec = view_with_request::<Self>()
+    const VIEW: ViewSpec = ViewSpec::new()
         .picture("Insertion tree")
         .settings(include_str!("settings.tsv"))
         .playground(

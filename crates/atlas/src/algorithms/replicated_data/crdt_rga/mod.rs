@@ -15,7 +15,7 @@ mod reason;
 mod words;
 pub use properties::Ghost;
 
-use orrery_core::internal::{AddedRequest, SharedMap};
+use orrery_core::internal::{Argument, SharedMap};
 
 use crate::sim::prelude::*;
 
@@ -62,6 +62,9 @@ pub enum Request {
     Insert(#[argument("position", 1..=20)] u32),
     #[request("delete at")]
     Delete(#[argument("position", 1..=20)] u32),
+    /// Inserts a chosen letter.
+    #[request("type")]
+    Type(#[argument("position, letter", 0..=MAX_POSITION * ALPHABET.len() as u32 - 1)] u32),
 }
 
 /// Change of the text at a replica.
@@ -131,7 +134,15 @@ impl Algorithm for CrdtRga {
                 self.upon_insert(position, letter, ctx);
             }
             Request::Delete(position) => self.upon_delete(position.clamp(1, self.list.text().len() as u32), ctx),
+            Request::Type(number) => {
+                let [position, letter] = typed_arguments().map(|argument| argument.value_in(number));
+                self.upon_insert(position, Letter(ALPHABET[letter as usize]), ctx);
+            }
         }
+    }
+
+    fn request_arguments(_: &Options) -> Vec<Vec<Argument>> {
+        vec![Vec::new(), Vec::new(), typed_arguments().into()]
     }
 
     fn refusal(&self, request: &Request) -> Option<&'static str> {
@@ -148,24 +159,12 @@ impl Algorithm for CrdtRga {
 }
 
 /// An insertion of a letter that the user chooses.
-impl AddedRequest for CrdtRga {
-    const KIND: RequestKind = RequestKind {
-        name: "type",
-        argument: Some(RequestArgument {
-            name: "position, letter",
-            min: 0,
-            max: MAX_POSITION * ALPHABET.len() as u32 - 1,
-            default: 0,
-        }),
-    };
-    const ARGUMENTS: &'static [RequestArgument] = &[
-        RequestArgument { name: "position", min: 1, max: MAX_POSITION, default: 1 },
-        RequestArgument { name: "letter", min: 0, max: ALPHABET.len() as u32 - 1, default: 0 },
-    ];
-
-    fn on_added_request(&mut self, values: &[u32], ctx: &mut Ctx<'_>) {
-        self.upon_insert(values[0], Letter(ALPHABET[values[1] as usize]), ctx);
-    }
+/// The position and the letter that share the number of a request to type.
+fn typed_arguments() -> [Argument; 2] {
+    let mut arguments =
+        [Argument::new("position", 1, MAX_POSITION, 1), Argument::new("letter", 0, ALPHABET.len() as u32 - 1, 0)];
+    Argument::share_number(&mut arguments);
+    arguments
 }
 
 impl CrdtRga {

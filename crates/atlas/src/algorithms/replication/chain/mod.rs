@@ -120,7 +120,7 @@ impl Algorithm for Chain {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
-    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::OpenEnded.assumed()];
+    const PREMISES: &'static [Premise] = &[Premise::OpenEnded];
     const HINTS: Hints = Hints {
         random_reaches_state: false, // Uses no random numbers.
         clients_see: Some(ClientObject { spec: SequentialSpec::Register, initial: Some(0) }),

@@ -141,7 +141,7 @@ impl Algorithm for SessionGuarantees {
     type Ghost = Ghost;
 
     const CARD: Card = card::CARD;
-    const ASSUMPTIONS: &'static [SettingsAssumption] = &[Premise::OpenEnded.assumed()];
+    const PREMISES: &'static [Premise] = &[Premise::OpenEnded];
     const HINTS: Hints = Hints {
         random_reaches_state: false, // Uses no random numbers.
         ..Hints::DEFAULT

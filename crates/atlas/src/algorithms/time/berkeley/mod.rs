@@ -132,9 +132,8 @@ impl Algorithm for Berkeley {
             &["every clock is adjusted"],
             |settings| settings.longest_delay().is_some_and(|delay| 2 * delay > settings.micros("patience")),
         ),
-        Premise::MinimumDelay.assumed(),
-        Premise::OpenEnded.assumed(),
     ];
+    const PREMISES: &'static [Premise] = &[Premise::MinimumDelay, Premise::OpenEnded];
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         let process = Berkeley {

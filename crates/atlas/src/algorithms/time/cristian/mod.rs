@@ -130,9 +130,8 @@ impl Algorithm for Cristian {
             &["every client reads the time"],
             |settings| 2 * settings.shortest_delay() > settings.micros("max-rtt"),
         ),
-        Premise::MinimumDelay.assumed(),
-        Premise::OpenEnded.assumed(),
     ];
+    const PREMISES: &'static [Premise] = &[Premise::MinimumDelay, Premise::OpenEnded];
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         let process = Cristian { is_server: ctx.me() == SERVER, rid: 0, t0: None, reading: None, slewing: false };

@@ -125,14 +125,12 @@ impl Algorithm for NtpOffset {
 
     const CARD: Card = card::CARD;
     const HINTS: Hints = Hints { reads_clock: true, ..Hints::DEFAULT };
-    const ASSUMPTIONS: &'static [SettingsAssumption] = &[
-        SettingsAssumption::new(
-            "assumes that the period is longer than a server's turnaround time",
-            &["the time is found"],
-            |settings| (1..=settings.number("turnaround")).contains(&settings.number("period")),
-        ),
-        Premise::OpenEnded.assumed(),
-    ];
+    const ASSUMPTIONS: &'static [SettingsAssumption] = &[SettingsAssumption::new(
+        "assumes that the period is longer than a server's turnaround time",
+        &["the time is found"],
+        |settings| (1..=settings.number("turnaround")).contains(&settings.number("period")),
+    )];
+    const PREMISES: &'static [Premise] = &[Premise::OpenEnded];
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         let is_client = ctx.me() == CLIENT;
