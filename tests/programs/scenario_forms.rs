@@ -99,7 +99,7 @@ fn a_scenario_of_a_rust_algorithm_can_ask_about_its_variables() {
     let (scenario, builtin) = (&scenarios.all[0], scenarios.all[0].builtin());
     assert_eq!((builtin.headline, builtin.look, scenario.ends_at()), ("A starts. Who wins?", "C wins at last.", 4));
     assert!(builtin.plan.variants.contains("no-swallow") && builtin.events > 4);
-    assert_eq!(scenario.questions().count(), 1);
+    assert_eq!(scenario.declared.questions.len(), 1);
     let error = read("chang-roberts", &text.replace("A.participant", "A.member")).errors[0].to_string();
     assert!(error.starts_with("line 5: unknown variable “member”") && error.contains("participant"), "{error}");
 }

@@ -266,7 +266,7 @@ fn a_scenario_of_a_rust_algorithm_names_the_fields_of_an_indication() {
         );
         let read = ListedScenarios::of_file(&text, raft.card, |plan| catalog::find("raft").unwrap().algorithm(plan));
         let scenario = read.all.first().ok_or_else(|| read.errors[0].to_string())?;
-        let question: Question = serde_json::from_str(&scenario.questions().next().unwrap()).unwrap();
+        let question = Question::declared(&scenario.declared.questions[0], scenario.opening());
         let run = reworded_run(&record(raft, scenario.declared.plan.clone()));
         Ok::<_, String>(question.judge(&run, 0, &GivenAnswer::Choice(0)).right[0])
     };

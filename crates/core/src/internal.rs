@@ -51,10 +51,14 @@ pub use crate::program::traced_line::{LineRole, TracedLine};
 pub use crate::program::warning::{ProgramWarning, program_warnings};
 pub use crate::program_run::monitors::Monitors;
 pub use crate::program_run::process::ProcessState;
+pub use crate::program_run::scenarios::question_form::{
+    ExpectedStatus, Happening, Operand, ScenarioAnswer, ScenarioChange, ScenarioCondition, ScenarioEvent,
+    ScenarioQuestion, ScenarioTurn, ScenarioVariable,
+};
 pub use crate::program_run::scenarios::{
-    Annotation, Beside, DeclaredExperiment, ExperimentError, FormerProgram, LAST_EVENT, ListedProgram, ListedScenario,
+    Annotation, Beside, DeclaredExperiment, ExperimentError, FormerProgram, ListedProgram, ListedScenario,
     ListedScenarios, NamedValues, Opening, PlaygroundSection, ProgramScenario, RequestLabels, ScenarioError,
-    ScenarioProblem, ScenarioQuestion, ScenarioReport, quantity_variable, scenarios,
+    ScenarioProblem, ScenarioReport, quantity_variable, scenarios,
 };
 pub use crate::program_run::settings::with_first_requests;
 pub use crate::program_run::typed_values::{typed_stable_variables, typed_variables};

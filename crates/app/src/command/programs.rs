@@ -61,8 +61,7 @@ pub fn open_program(file: &RecordFile, scenario: Option<&str>) -> Result<(Docume
         });
     };
     let entry = document.entry().map_err(|error| document_error(&path, error))?;
-    let questions =
-        questions_of(scenario, entry.algorithm(&scenario.plan)).map_err(|error| refusal(&path, &[error]))?;
+    let questions = questions_of(scenario, entry.algorithm(&scenario.plan));
     Ok((Document::of_program_scenario(scenario), Exercise { questions, ..Exercise::default() }))
 }
 

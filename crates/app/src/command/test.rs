@@ -36,10 +36,7 @@ pub fn test(path: &str, out: &mut impl Write) -> Result<ExitOutcome, CommandErro
             report.statistics.iter().map(|(name, value)| format!("{name} = {value}")).collect();
         // A run that was cut short can't tell which answer is right.
         let declared = scenario.questions.iter().filter(|_| !report.is_cut_short);
-        let questions = questions_of(scenario, algorithm.clone()).unwrap_or_else(|error| {
-            errors.push(error.to_string());
-            Vec::new()
-        });
+        let questions = questions_of(scenario, algorithm.clone());
         for (question, declared) in questions.iter().zip(declared) {
             let names = algorithm.process_names().unwrap_or_default();
             match with_process_names(names, || test_question(question, entry, scenario, &scenarios)) {

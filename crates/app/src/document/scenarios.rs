@@ -5,9 +5,7 @@ use std::rc::Rc;
 use crate::program::Definition;
 use crate::program_run::{default_plan, definition_of};
 use orrery_atlas::internal::{listed_scenario, listing};
-use orrery_core::internal::{
-    PlaygroundSection, ProgramScenario, ScenarioError, ScenarioProblem, charts_header, scenarios,
-};
+use orrery_core::internal::{PlaygroundSection, ProgramScenario, ScenarioError, charts_header, scenarios};
 use orrery_scene::internal::ChartChoices;
 
 use super::document::{Document, DocumentView};
@@ -83,33 +81,10 @@ fn title_of(scenario: &ProgramScenario) -> String {
 }
 
 /// The questions of a scenario of a user's program, in the form of questions that are shared with a run.
-pub fn questions_of(
-    scenario: &ProgramScenario,
-    algorithm: Rc<dyn DynAlgorithm>,
-) -> Result<Vec<Question>, ScenarioError> {
+pub fn questions_of(scenario: &ProgramScenario, algorithm: Rc<dyn DynAlgorithm>) -> Vec<Question> {
     if scenario.questions.is_empty() {
-        return Ok(Vec::new());
+        return Vec::new();
     }
     let opening = scenario.opening(algorithm);
-    scenario.questions.iter().map(|declared| read_question(declared.line, &declared.to_json(opening))).collect()
-}
-
-fn read_question(line: u16, json: &str) -> Result<Question, ScenarioError> {
-    match serde_json::from_str(json) {
-        Ok(question) => Ok(Question { scenario: String::new(), ..question }),
-        Err(error) => Err(ScenarioError { line, problem: ScenarioProblem::UnreadableQuestion(error.to_string()) }),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_question_that_cannot_be_read_is_an_error_on_its_line() {
-        for json in [r#"{"ask": "Who wins?"}"#, r#"{"ask": "Who wins?", "stop": -1}"#] {
-            let error = read_question(12, json).unwrap_err().to_string();
-            assert!(error.starts_with("line 12: this question can't be asked ("), "{error}");
-        }
-    }
+    scenario.questions.iter().map(|declared| Question::declared(declared, opening)).collect()
 }

@@ -1,5 +1,6 @@
 //! Conditions of a choice: predicates over the run that make an answer right.
 
+use orrery_core::internal::ExpectedStatus;
 use serde::{Deserialize, Serialize};
 
 use super::event::{Event, Pattern};
@@ -75,19 +76,6 @@ pub struct PropertyCondition {
     /// After this event; otherwise at the end of the run, as far as it is looked at.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub at: Option<Event>,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum ExpectedStatus {
-    /// The property has not been violated.
-    Holds,
-    /// The property is violated, or its deadline has passed.
-    Violated,
-    /// The goal of a liveness property has been reached.
-    Reached,
-    /// The goal has not been reached, whether or not it still can be.
-    Waits,
 }
 
 impl Judge {

@@ -1,6 +1,6 @@
 //! An event of a run, named by what happens there, so that it is found again in a run that somebody changed.
 
-use orrery_core::internal::{IndicationPattern, LAST_EVENT, indications_at_start};
+use orrery_core::internal::{IndicationPattern, indications_at_start};
 use serde::{Deserialize, Serialize};
 
 use super::former_wording::contains_phrase;
@@ -8,6 +8,9 @@ use super::judge::Judge;
 use crate::model::{ProcessId, ReplyVerdict, Value};
 use crate::sim::{DynValue, Effect, EventKind, EventRow, flags};
 use crate::trace::Recording;
+
+/// The event number that stands for the last event of a run.
+pub(super) const LAST_EVENT: u32 = u32::MAX;
 
 /// Event of a run, by number or by what happens there.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

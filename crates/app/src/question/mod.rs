@@ -10,6 +10,7 @@
 mod grading;
 mod condition;
 mod cut;
+mod declared;
 mod error;
 mod event;
 mod form;
@@ -25,7 +26,7 @@ mod targets;
 mod turn;
 
 pub use answer::{GivenAnswer, GradedAnswer, OfferedValue};
-pub use condition::{Condition, ExpectedStatus, PropertyCondition};
+pub use condition::{Condition, PropertyCondition};
 pub use cut::Cut;
 pub use error::{InvalidQuestion, QuestionError};
 pub use event::indications_at;
@@ -36,6 +37,7 @@ pub use grading::notes_in;
 pub use judge::ConditionEvidence;
 pub use measure::{AnswerRule, Measure, Variable, VariableCondition};
 pub use naming::{indication_names, indication_names_in};
+pub use orrery_core::internal::ExpectedStatus;
 pub use questions::Questions;
 pub use targets::AnswerTarget;
 pub use turn::{Act, Change, Turn};

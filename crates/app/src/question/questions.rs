@@ -85,11 +85,13 @@ fn declared(algorithm: &str) -> Option<&'static [Question]> {
     let listing = listing(algorithm)?;
     DECLARED.with_borrow_mut(|known| {
         if known.iter().all(|(id, _)| *id != algorithm) {
-            let texts = listing.scenarios().all.iter().flat_map(|scenario| scenario.questions());
-            // Links refer to questions by their position, so none may be left out. The tests read every one of these.
-            let read =
-                |text: String| serde_json::from_str(&text).unwrap_or_else(|error| panic!("{algorithm}: {error}"));
-            let questions: Vec<Question> = texts.map(read).collect();
+            let mut questions = Vec::new();
+            for scenario in &listing.scenarios().all {
+                for declared in &scenario.declared.questions {
+                    let question = Question::declared(declared, scenario.opening());
+                    questions.push(Question { scenario: scenario.declared.id.clone(), ..question });
+                }
+            }
             known.push((listing.entry.card.id, questions.leak()));
         }
         known.iter().find(|(id, _)| *id == algorithm).map(|(_, questions)| *questions)

@@ -37,10 +37,7 @@ impl WritingPanel {
         next.record_futures();
         let asked = scenario.filter(|_| message == ScenarioMessage::Ask);
         if let Some(scenario) = asked {
-            match questions_of(scenario, next.recording().algorithm().clone()) {
-                Ok(questions) => next.questions.exercise.questions = questions,
-                Err(error) => return Response::refuse(format!("This scenario has an error on {error}.")),
-            }
+            next.questions.exercise.questions = questions_of(scenario, next.recording().algorithm().clone());
         }
         (self.edited_line, self.found_bug) = (None, None);
         Response::of(SessionChange::ReplaceRun { run: Box::new(next), extends_last_edit: false })

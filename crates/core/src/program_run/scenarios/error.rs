@@ -43,8 +43,6 @@ pub enum ScenarioProblem {
     ValueCount { argument: String, needed: u64, given: usize },
     #[error("this question needs {0}")]
     IncompleteQuestion(&'static str),
-    #[error("this question can't be asked ({0}); simplify it or remove it")]
-    UnreadableQuestion(String),
     #[error("the parameter “{name}” must be {kind}; for example, write “set {name} = {example}”")]
     WrongUnit { name: String, kind: &'static str, example: &'static str },
     #[error("a statistic can only be compared with a number or another statistic")]

@@ -121,7 +121,7 @@ fn listed(
 
 impl ListedScenario {
     /// The scenario is played only for what it doesn't state, because the library lists hundreds of them at once.
-    fn opening(&self) -> Opening {
+    pub fn opening(&self) -> Opening {
         *self.opening.get_or_init(|| self.declared.opening((self.algorithm)(&self.declared.plan)))
     }
 
@@ -129,11 +129,6 @@ impl ListedScenario {
     pub fn ends_at(&self) -> u32 {
         let unstated = || if self.declared.opens_as_charts { u32::MAX } else { self.opening().settled_at };
         self.declared.stated_ending().unwrap_or_else(unstated)
-    }
-
-    /// Its questions as JSON.
-    pub fn questions(&self) -> impl Iterator<Item = String> {
-        self.declared.questions.iter().map(|question| question.to_json(self.opening()))
     }
 
     /// The outcome that the scenario declares.

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::error::{Parsed, ScenarioError, ScenarioProblem, malformed};
 use super::quantity::Quantity;
-use super::questions::ScenarioQuestion;
+use super::question_form::ScenarioQuestion;
 use crate::measures::{MeasuredRun, RunLimit, StopReason};
 use crate::model::id::with_process_names;
 use crate::model::{ProcessId, Time};

@@ -142,3 +142,9 @@ fn an_annotation_belongs_to_one_event_of_the_run() {
         assert!(failures.iter().all(|it| it.contains("the annotation to be at an event from 1 to 3")));
     }
 }
+
+#[test]
+fn a_question_with_very_many_answers_is_refused_without_expanding_them() {
+    let body = format!("question \"Which?\"\n{}", "answer \"This\" otherwise\n".repeat(60));
+    assert_eq!(read("", &body).unwrap_err(), ["line 16: this question needs two to six “answer” lines"]);
+}
