@@ -76,6 +76,19 @@ fn run(block: &str, folder: &Path) -> String {
     text
 }
 
+/// The text without the value after each word "digest", because a digest may differ between builds.
+fn without_digests(text: &str) -> String {
+    let mut pieces = text.split("digest");
+    let mut masked = pieces.next().unwrap_or_default().to_owned();
+    for piece in pieces {
+        let value = piece.trim_start_matches(['"', ':', ' ']);
+        let is_digest = value.bytes().take_while(u8::is_ascii_hexdigit).count() == 16;
+        masked += "digest";
+        masked += if is_digest { &value[16..] } else { piece };
+    }
+    masked
+}
+
 #[cfg(unix)]
 #[test]
 fn every_example_prints_what_its_page_says() {
@@ -94,6 +107,7 @@ fn every_example_prints_what_its_page_says() {
             fs::write(top().join(&page), &now).unwrap_or_else(|error| panic!("{page}: {error}"));
             continue;
         }
+        let [text, now] = [text, now].map(|text| without_digests(&text));
         let other = text.lines().zip(now.lines()).find(|(kept, found)| kept != found);
         assert!(
             now == text,
