@@ -25,7 +25,7 @@ use super::run_page::picture::sheet::PictureCanvas;
 use super::run_page::{self, QuestionFocus};
 use super::widgets::notice::notice;
 use super::workers::jobs::BackgroundJobs;
-use super::{audience, home, learn, own_page, parts, search, tools};
+use super::{audience, home, learn, parts, search, tools};
 use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::Theme;
 use crate::session::route::Page;
@@ -85,7 +85,7 @@ pub struct App {
     pub(super) awaited_cut: Option<Vec<u32>>,
     /// The picture in the address to which the browser has gone, until its run is open.
     pub(super) awaited_picture: Option<Picture>,
-    is_store_connected: bool,
+    pub(super) is_store_connected: bool,
     jobs: BackgroundJobs,
     /// Listeners on the document; dropped with the component, never before.
     _listeners: Vec<Listener>,
@@ -147,6 +147,7 @@ impl Component for App {
         } else if let Some(algorithm) = address::named_algorithm().filter(|_| route.is_none()) {
             address::open_algorithm(&mut session, algorithm);
         } else if address::names_home() {
+            session.ask_opening_question();
             session.handle(Input::Go(Page::Home.into()));
         } else if tool.is_none() && embed.is_none_or(|embed| embed.views.is_none()) {
             session.ask_opening_question();
@@ -162,8 +163,9 @@ impl Component for App {
         if let Some(route) = route.filter(|route| route.page != Page::Home) {
             session.handle(Input::Go(route));
         }
-        let is_run_named = session.current_route().page == Page::Run || session.is_in_lesson();
-        if !is_run_named || browser::has_own_page() {
+        let is_run_named =
+            session.current_route().page == Page::Run || session.is_in_lesson() || session.charts_replace_run();
+        if !is_run_named {
             session.disown_run();
             session.feedback.spoken.clear();
         }
@@ -231,11 +233,15 @@ impl Component for App {
         if is_first_render {
             self.load_tools(ctx);
             self.connect_store();
-            if self.session.borrow().workspace.writing.saved.open_name.is_some() || self.session.borrow().is_in_lesson()
+            // The saved program may be newer than the address, and a new problem or charts aren't in it yet.
+            let session = self.session.borrow();
+            if session.workspace.writing.saved.open_name.is_some()
+                || session.is_in_lesson()
+                || session.charts_replace_run()
             {
-                // The saved program may be newer than the address, and a new problem isn't in it yet.
                 ctx.link().send_message(AppMessage::WriteAddress);
             }
+            drop(session);
             self.start_animation(ctx);
             crash_page::set_recovery_fragment(&self.session.borrow().fragment());
             self.jobs.sync(&self.session, ctx.link().callback(AppMessage::Session));
@@ -246,13 +252,11 @@ impl Component for App {
             ctx.link().send_message(AppMessage::Session(LectureMessage::Present(lecture).into()));
         }
         self.restore_view(ctx);
-        self.focus.follow(&self.session.borrow());
+        self.focus.follow(&self.session.borrow(), page.0);
         if is_new_page {
             browser::focus_in_place(HEADING_ID);
         }
-        if !browser::has_own_page() {
-            browser::set_title(page_title(&self.session.borrow()).as_deref());
-        }
+        browser::set_title(page_title(&self.session.borrow()).as_deref());
         self.refresh_picture();
         if let Some(picture) = self.picture.borrow_mut().as_mut() {
             let session = self.session.borrow();
@@ -275,6 +279,7 @@ impl Component for App {
         match message {
             AppMessage::Session(message) => self.receive(ctx, message),
             AppMessage::ChangedByScript => {
+                self.open_charts_if_meant();
                 self.clear_hover();
                 self.follow_session(ctx, true);
                 true
@@ -384,7 +389,7 @@ impl Component for App {
         let (route, is_loading) = (full_session.current_route(), full_session.shows_loading());
         let is_page = route.page != Page::Run && !is_loading;
         let shows_run = !is_page && !is_loading;
-        let is_covered = session.view.panel.is_modal() && session.view.panel != route.page.panel();
+        let is_covered = session.view.panel.is_modal();
         let (tools, watching) = (tools::loaded(), tools::watching());
         let program_editor = tools.filter(|_| shows_run).and_then(|tools| (tools.program_editor)(self, &dispatch));
         let is_home = is_page && route.page == Page::Home;
@@ -396,6 +401,11 @@ impl Component for App {
                 program_editor.is_some().then_some("is-writing"),
                 audience::page_classes(&full_session)
             ),
+        };
+        let layout = match is_page {
+            true if route.page.has_own_runs() => "is-simple is-own",
+            true => "is-page",
+            false => "is-simple",
         };
         let (run_html, run_class, announcement) = match shows_run {
             true => run_page::page(self, link, &dispatch),
@@ -409,7 +419,7 @@ impl Component for App {
             if !self.waiting_for_tools.is_empty() {
                 <p class="arriving" role="status">{ "Loading …" }</p>
             }
-            <div class={classes!("main", if is_page { "is-page" } else { "is-simple" }, class, run_class)}>
+            <div class={classes!("main", layout, class, run_class)}>
                 // While a panel is open, neither the keyboard nor a screen reader reaches the page under it.
                 <div key={if is_page { "page" } else if is_loading { "coming" } else { "run" }} class="under" inert={is_covered}>
                     if let Some(watching) = watching.filter(|_| is_home) {
@@ -468,8 +478,11 @@ impl App {
         self.connect_store();
         let input = match input {
             Input::Run(RunMessage::Open(text)) => RunMessage::Opening(OpenMessage::Begin(text)).into(),
-            other => own_page::without_hidden_run(other),
+            other => other,
         };
+        if !handling.keeps_page {
+            self.address.write_before_leaving(&self.session.borrow());
+        }
         let preferences = PreferenceChanges::before(&input, &self.session.borrow());
         self.focus.remember_focused();
         let opens_playground = matches!(input, Input::Play(PlayMessage::Open(_) | PlayMessage::Continue));
@@ -521,37 +534,6 @@ impl App {
                 // Opening the notes window also ends full screen, which must not end the presentation.
                 self.perform(ctx, PresentMessage::Toggle.into());
             }
-        }
-    }
-
-    /// Performs the messages that waited for the tools, or says why these have not arrived.
-    fn receive_tools(&mut self, ctx: &Context<Self>, load_result: Result<(), String>) {
-        let waiting = std::mem::take(&mut self.waiting_for_tools);
-        match load_result {
-            Ok(()) => {
-                self.connect_store();
-                self.follow_session(ctx, true);
-                waiting.into_iter().for_each(|message| self.perform(ctx, message));
-            }
-            Err(error) => self.perform(ctx, PanelMessage::Say(error).into()),
-        }
-    }
-
-    /// Loads the user's saved work as soon as the tools are here, which a script may have loaded without the page.
-    fn connect_store(&mut self) {
-        if let Some(tools) = tools::loaded().filter(|_| parts::is_complete() && !self.is_store_connected) {
-            (tools.connect_store)(&mut self.session.borrow_mut());
-            self.is_store_connected = true;
-        }
-    }
-
-    /// Loads the parts of the program that are still missing. After a failure, the next message that needs them retries.
-    fn load_tools(&self, ctx: &Context<Self>) {
-        if !parts::is_complete() {
-            let link = ctx.link().clone();
-            wasm_bindgen_futures::spawn_local(async move {
-                link.send_message(AppMessage::ToolsLoaded(parts::load_all().await));
-            });
         }
     }
 

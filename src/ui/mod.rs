@@ -31,6 +31,7 @@ mod home;
 mod hub;
 mod lab;
 mod learn;
+mod loading;
 mod message;
 mod navigation;
 mod audience;
@@ -85,7 +86,7 @@ async fn use_edited_texts() -> Result<(), JsValue> {
 pub async fn open(algorithm: Option<String>) -> Result<(), JsValue> {
     use_edited_texts().await?;
     let is_loaded = match algorithm.filter(|_| !browser::browser::is_presenting()) {
-        _ if parts::is_first_visit() && !browser::browser::has_own_page() => true,
+        _ if parts::is_first_visit() => true,
         Some(algorithm) => parts::load_for_link(algorithm).await.is_some(),
         None => false,
     };

@@ -15,7 +15,8 @@ impl App {
         let is_presenting = self.session.borrow().view.presenting.is_some();
         // Leaving a lecture may change the address.
         let named_route = address::named_route();
-        let names_page = address::has_home_query() || named_route.is_some();
+        let names_page =
+            address::has_home_query() || named_route.as_ref().is_some_and(|route| !route.page.has_own_runs());
         if is_presenting && names_page && browser::run_in_address().is_empty() {
             self.arrive(ctx, PresentMessage::Toggle.into());
         }
@@ -26,8 +27,8 @@ impl App {
         if self.session.borrow().current_route().page != Page::Run {
             self.arrive(ctx, PanelMessage::Show(Panel::None).into());
         }
-        if is_still_open || browser::has_own_page() {
-            return;
+        if is_still_open {
+            return self.session.borrow_mut().adopt_run();
         }
         (self.awaited_cut, self.awaited_picture) = (address::named_cut(), address::named_picture());
         let run = browser::run_in_address();

@@ -7,13 +7,11 @@ use super::audience::{self, screen};
 use super::browser::{browser, clipboard};
 use super::canvas::export::{self, ExportCommand};
 use super::canvas::film::Film;
-use super::charts::Charts;
 use super::run_page::panels;
-use super::side_by_side::SideBySide;
 use super::widgets::notice::progress_notice;
 use super::{learn, work};
 use crate::session::route::Page;
-use crate::session::{Input, PanelMessage};
+use crate::session::{Input, PanelMessage, Session};
 
 /// Time between two updates of a film's progress bar, ms.
 const PROGRESS_INTERVAL_MS: f64 = 200.0;
@@ -21,15 +19,21 @@ const PROGRESS_INTERVAL_MS: f64 = 200.0;
 /// What goes above the page: a warning about storage, and the way back to a lesson.
 pub fn top_strip(app: &App, dispatch: &Callback<Input>) -> Html {
     let full_session = app.session.borrow();
-    if full_session.view.presenting.is_some() || app.embed.is_some() {
+    if full_session.view.presenting.is_some() || app.embed.is_some() || full_session.current_route().page.has_own_runs()
+    {
         return html! {};
     }
     html! {
         <>
-            if !full_session.view.panel.is_modal() { { work::warning(&full_session, dispatch) } }
+            if !is_run_covered(&full_session) { { work::warning(&full_session, dispatch) } }
             if has_lesson_strip(app) { { learn::lesson_strip(&full_session, dispatch) } }
         </>
     }
+}
+
+/// Whether a dialog or another page hides the run. The warning about storage then floats over it.
+fn is_run_covered(session: &Session) -> bool {
+    session.view.panel.is_modal() || session.current_route().page.lies_over_run()
 }
 
 pub fn has_lesson_strip(app: &App) -> bool {
@@ -60,11 +64,9 @@ pub fn overlays(app: &App, ctx: &Context<App>, dispatch: &Callback<Input>) -> Ht
     let key_settings = (app.uses_single_keys, app.shows_all_keys);
     html! {
         <>
-            <SideBySide session={app.session.clone()} dispatch={dispatch.clone()} on_leave={ctx.link().callback(|()| AppMessage::ChangedByScript)} />
-            <Charts session={app.session.clone()} dispatch={dispatch.clone()} on_leave={ctx.link().callback(|()| AppMessage::ChangedByScript)} />
             { learn::preview::preview(&app.session, dispatch) }
             { progress_notice(&full_session, dispatch) }
-            if full_session.view.panel.is_modal() { { work::warning(&full_session, dispatch) } }
+            if is_run_covered(&full_session) { { work::warning(&full_session, dispatch) } }
             { panels::panel(&full_session, ctx.link(), dispatch, key_settings, app.film.as_ref().map(Film::progress), &app.session) }
         </>
     }

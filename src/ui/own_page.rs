@@ -1,5 +1,4 @@
-//! What the charts and the side-by-side comparison share. Each is a component that owns its state and its address, and
-//! that takes the place of the session's page while it is shown.
+//! What the charts and the side-by-side comparison share. Each is a component with its own canvases, timers, and keys.
 
 use gloo_events::{EventListener, EventListenerPhase};
 use gloo_timers::callback::Timeout;
@@ -10,33 +9,24 @@ use yew::prelude::*;
 
 use super::app::SharedSession;
 use super::browser::browser::{self, listen, listen_in_phase};
+use super::browser::location;
 use super::canvas::colours::CanvasColours;
 use super::canvas::surface::Surface;
 use super::header::closable_header;
 use super::widgets::buttons::on_click_send;
 use super::widgets::icon::{icon, sized_icon};
-use crate::lesson::LectureItem;
 use crate::scene::draw::display_list::{DisplayList, HitTarget};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::theme::{Theme, Tone};
-pub(super) use crate::session::lecture::link::split_address;
 use crate::session::lecture::presentation::presenter_key;
 use crate::session::route::Page;
 use crate::session::run_page::picture::arena;
-use crate::session::{
-    ChartsCommand, Input, LectureMessage, Panel, PanelMessage, Phase, PresentMessage, Session, Shown,
-    SideBySideCommand, SpeakerMessage,
-};
-
-/// The time from a change until the address is written, in milliseconds. Browsers limit how often that may happen.
-pub const WRITE_DELAY_MS: u32 = 300;
+use crate::session::{Input, LectureMessage, PresentMessage, Session, Shown, SpeakerMessage};
 
 #[derive(Clone, Properties)]
 pub struct Props {
     pub session: SharedSession,
     pub dispatch: Callback<Input>,
-    /// Called when the session's page is shown again, and has to write its address.
-    pub on_leave: Callback<()>,
 }
 
 /// The session changes behind its shared pointer, so it never counts as equal.
@@ -46,35 +36,19 @@ impl PartialEq for Props {
     }
 }
 
-pub fn say(ctx: &Context<impl Component<Properties = Props>>, text: &str) {
-    ctx.props().dispatch.emit(PanelMessage::Say(text.to_owned()).into());
-}
-
 /// Sends a message after this many milliseconds, unless the timer is dropped first.
 pub fn after<Host: Component>(ctx: &Context<Host>, delay: u32, message: Host::Message) -> Timeout {
     let link = ctx.link().clone();
     Timeout::new(delay, move || link.send_message(message))
 }
 
-pub fn is_question_open(session: &Session) -> bool {
-    session.question_view().is_some_and(|question| question.phase != Phase::Told)
-}
-
-/// Whether the session shows a panel that belongs to its own page.
-pub fn has_own_panel(session: &Session) -> bool {
-    !matches!(session.view.panel, Panel::None | Panel::Search)
-}
-
-/// Whether the user is looking at the session's run, so that closing a page that opens now should lead back to it.
-pub fn is_at_run(session: &Session) -> bool {
-    !browser::has_own_page() && session.current_route().page == Page::Run
-}
-
-/// The number and the address of the lecture's current step, if that address begins with `prefix`.
-pub fn lecture_step(session: &Session, prefix: &str) -> Option<(usize, String)> {
-    let lectures = &session.workspace.lectures;
-    let address = lectures.lecture_page_link().filter(|address| address.starts_with(prefix))?;
-    Some((lectures.lecture_progress()?.0, address.to_owned()))
+/// Returns to the run or the page that the user came from. Returns whether there is one.
+pub fn close(props: &Props) -> bool {
+    let closes_to_run = props.session.borrow().closes_to_run();
+    if closes_to_run {
+        props.dispatch.emit(Input::Go(Page::Run.into()));
+    }
+    closes_to_run || location::go_back()
 }
 
 /// Sends the message of a key that also works on these pages. Returns whether it is such a key.
@@ -105,30 +79,6 @@ fn lecture_key(session: &Session, key: &str, shift: bool) -> Option<Input> {
         _ => false,
     };
     applies.then_some(message)
-}
-
-/// Makes a lecture get the page that the user sees, instead of the run under it.
-pub fn without_hidden_run(input: Input) -> Input {
-    match input {
-        Input::Lecture(LectureMessage::AddShown) if browser::has_own_page() => match browser::is_comparing() {
-            true => Input::SideBySide(SideBySideCommand::AddToLecture),
-            false => Input::Charts(ChartsCommand::AddToLecture),
-        },
-        _ => input,
-    }
-}
-
-pub fn add_to_lecture(
-    ctx: &Context<impl Component<Properties = Props>>,
-    title: String,
-    address: Result<String, impl ToString>,
-) {
-    match address {
-        Ok(link) => {
-            ctx.props().dispatch.emit(Input::Speaker(SpeakerMessage::AddSlide(LectureItem::SharedLink { title, link })))
-        }
-        Err(error) => say(ctx, &error.to_string()),
-    }
 }
 
 pub fn header(
@@ -176,19 +126,10 @@ impl Playback {
     }
 }
 
-/// Sets or removes the attribute that makes a style hide the session's page. The style sheet could find this out with
-/// `:has()`, but the browser would then restyle the page at every step.
-pub fn mark_shown(attribute: &str, is_shown: bool) {
-    if let Some(root) = browser::element("page") {
-        // This fails only for a name that no attribute can have.
-        let _ = root.toggle_attribute_with_force(attribute, is_shown);
-    }
-}
-
-/// Listens for a move in the browser's history, for anything that makes the canvases stale, and for keys.
+/// Listens for anything that makes the canvases stale, and for keys.
 pub fn listeners<Host: Component>(
     link: &Scope<Host>,
-    [navigated, repaint]: [fn() -> Host::Message; 2],
+    repaint: fn() -> Host::Message,
     on_key: impl Fn(&KeyboardEvent, &Scope<Host>) + 'static,
 ) -> Vec<EventListener> {
     let (Some(window), Some(document)) = (web_sys::window(), browser::document()) else { return Vec::new() };
@@ -197,7 +138,6 @@ pub fn listeners<Host: Component>(
         move |_| link.send_message(message())
     };
     let mut listeners = vec![
-        listen(&window, "popstate", sender(navigated)),
         listen(&window, "resize", sender(repaint)),
         listen(&document.fonts(), "loadingdone", sender(repaint)),
         listen_in_phase(EventListenerPhase::Capture, &document, "contextrestored", sender(repaint)),

@@ -100,6 +100,7 @@ pub struct Tools {
     pub page: fn(&App, &Route, &Scope<App>, &Callback<Input>) -> Html,
     pub page_title: fn(&Session, &Route) -> Option<String>,
     pub page_address: fn(&Session) -> Option<PageAddress>,
+    pub open_charts_if_meant: fn(&mut Session),
     /// Panels over everything.
     pub overlays: fn(&App, &Context<App>, &Callback<Input>) -> Html,
     /// Editor of the person's program, beside its run.
@@ -247,6 +248,7 @@ pub fn install_tools() {
         page: super::places::page,
         page_title: super::places::title,
         page_address: Session::page_address,
+        open_charts_if_meant: Session::open_charts_if_meant,
         overlays: overlays::overlays,
         program_editor: write::program_editor,
         popover: popover::popover,

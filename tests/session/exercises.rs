@@ -14,9 +14,9 @@ use orrery::scene::drawing::Blanks;
 use orrery::session::questions::draft::draft_view;
 use orrery::session::questions::exercise::notes;
 use orrery::session::questions::exercise::own_questions;
+use orrery::session::route::Page;
 use orrery::session::{
-    Claim, DraftField, DrawMessage, ExerciseMessage, Panel, Phase, PlaybackMessage, QuestionMessage, RunMessage,
-    Session,
+    Claim, DraftField, DrawMessage, ExerciseMessage, Phase, PlaybackMessage, QuestionMessage, RunMessage, Session,
 };
 
 use crate::support::entries;
@@ -39,7 +39,7 @@ fn a_worksheet_travels_in_a_link_without_its_answers() {
     let mut other = Session::landing();
     other.handle(RunMessage::Open(format!("https://example.org/{link}")));
     let drawing = &other.workspace.drawing;
-    assert_eq!((other.view.panel, &*drawing.text, drawing.answers.len()), (Panel::Draw, text, 0));
+    assert_eq!((other.current_route().page, &*drawing.text, drawing.answers.len()), (Page::Draw, text, 0));
     assert_eq!((drawing.clock, drawing.blanks), (Some(LogicalClock::Lamport), Blanks::Receipts));
     other.handle(RunMessage::Open(link[..link.len() - 9].to_owned()));
     assert!(other.feedback.notice.is_some_and(|notice| notice.text.contains("corrupted")));

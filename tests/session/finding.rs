@@ -1,9 +1,10 @@
 //! Explore as the session tells it: a person finds runs by searching, and nothing gives an outcome away.
 
 use orrery::explore::{Glossary, SearchTarget};
+use orrery::session::route::Page;
 use orrery::session::{
     Destination, ExploreMessage, ExplorePage, Input, LessonMessage, Panel, PanelMessage, QuestionMessage, Session,
-    commands, message_for_key,
+    commands, message_for_key, shortcut_commands,
 };
 
 use crate::support::search::{self, open_result};
@@ -70,7 +71,7 @@ fn the_arrows_go_round_through_all_answers() {
 #[test]
 fn every_command_is_found_by_its_name_and_done() {
     let mut session = Session::landing();
-    for command in commands() {
+    for command in shortcut_commands() {
         session.handle(PanelMessage::Show(Panel::Search));
         let first = search(&mut session, command.name).into_iter().find(|(group, _)| *group != "Places");
         assert_eq!(first, Some(result("Commands", command.name)));
@@ -112,16 +113,16 @@ fn a_property_leads_to_the_runs_that_do_not_keep_it() {
 #[test]
 fn escape_goes_back_one_thing_at_a_time() {
     let mut session = Session::landing();
-    session.handle(PanelMessage::Show(Panel::Explore));
+    session.handle(Input::ShowPage(Page::Scenarios));
     session.handle(ExploreMessage::Show(ExplorePage::Concepts));
     search(&mut session, "ring");
     let escape = || message_for_key("Escape", false).expect("a key");
     session.handle(escape());
-    assert_eq!((session.workspace.explore.query.as_str(), session.view.panel), ("", Panel::Explore));
+    assert_eq!((session.workspace.explore.query.as_str(), session.current_route().page), ("", Page::Scenarios));
     session.handle(escape());
-    assert_eq!((session.workspace.explore.page, session.view.panel), (ExplorePage::Course, Panel::Explore));
+    assert_eq!((session.workspace.explore.page, session.current_route().page), (ExplorePage::Course, Page::Scenarios));
     session.handle(escape());
-    assert_eq!(session.view.panel, Panel::None);
+    assert_eq!(session.current_route().page, Page::Run);
 }
 
 #[test]
@@ -129,7 +130,7 @@ fn a_closed_search_is_forgotten() {
     let mut session = Session::landing();
     search(&mut session, "paxos");
     session.handle(PanelMessage::Show(Panel::None));
-    session.handle(Input::Panel(PanelMessage::Show(Panel::Explore)));
+    session.handle(Input::ShowPage(Page::Scenarios));
     assert_eq!(session.workspace.explore.query, "");
 }
 

@@ -2,8 +2,9 @@
 
 use orrery::lesson::{Progress, Submission};
 use orrery::question::GivenAnswer;
+use orrery::session::route::Page;
 use orrery::session::{
-    ActMessage, BranchMessage, ExerciseView, LessonMessage, Panel, PanelMessage, PlaybackMessage, QuestionMessage,
+    ActMessage, BranchMessage, ExerciseView, Input, LessonMessage, PanelMessage, PlaybackMessage, QuestionMessage,
     RunMessage, Session,
 };
 use serde_json::{Value, json};
@@ -138,7 +139,7 @@ fn learn_opens_with_its_list_after_the_summary_was_closed() {
     let mut session = open("transactions", 99);
     assert!(session.workspace.learning.lesson_end().is_some());
     session.handle(PanelMessage::Close);
-    session.handle(PanelMessage::Show(Panel::Learn));
+    session.handle(Input::ShowPage(Page::Practice));
     assert_eq!(session.workspace.learning.lesson_end(), None);
 }
 

@@ -10,9 +10,8 @@ use orrery::lab::{Badges, ButtonAction, Lab, LabKind, LabTexts, Move, Screen, Sh
 use orrery::links::process_random_below;
 use orrery::model::ProcessId;
 use orrery::question::QuestionRef;
-use orrery::session::{
-    LabMessage, Panel, PanelMessage, RunMessage, Session, SetupMessage, TooLateMessage, TooLateView,
-};
+use orrery::session::route::Page;
+use orrery::session::{LabMessage, PanelMessage, RunMessage, Session, SetupMessage, TooLateMessage, TooLateView};
 
 const WORDS: &str = include_str!("../../crates/app/src/lab/shipped/words.txt");
 const CUT: StoreSettings = StoreSettings {
@@ -234,13 +233,13 @@ fn the_search_finds_each_and_a_damaged_link_is_refused() {
         ["", "early", "read/7", "read/p9", "read/p1s9", "read/b0", "partition/w1", "certain/c99999999999", "read/é"]
     {
         session.handle(LabMessage::Open(format!("#lab={named}")));
-        assert!(session.view.panel == Panel::None && session.feedback.notice.take().is_some(), "{named}");
+        assert!(session.current_route().page == Page::Run && session.feedback.notice.take().is_some(), "{named}");
     }
     for (query, link) in [("consistency", "#lab=read"), ("CAP", "#lab=partition"), ("FLP", "#lab=certain")] {
         let (_, row) =
             search(&mut session, query).into_iter().find(|(_, row)| row.title.starts_with("Lab: ")).expect(query);
         open_result(&mut session, row.destination);
-        assert_eq!((session.view.panel, session.workspace.labs.link.as_str()), (Panel::Lab, link));
+        assert_eq!((session.current_route().page, session.workspace.labs.link.as_str()), (Page::Lab, link));
     }
 }
 
@@ -256,7 +255,7 @@ fn the_search_finds_a_move_only_from_its_laboratory() {
     session.handle(LabMessage::Search(moves.collect()));
     let delay = session.workspace.explore.destination("delay it", &session);
     enter(&mut session, "delay it");
-    assert_eq!((session.view.panel, session.workspace.labs.link.as_str()), (Panel::Lab, "#lab=certain/n0l1"));
+    assert_eq!((session.current_route().page, session.workspace.labs.link.as_str()), (Page::Lab, "#lab=certain/n0l1"));
     assert_ne!(session.workspace.explore.destination("delay it", &session), delay);
 }
 
@@ -303,7 +302,7 @@ fn too_late_is_asked_first_and_understood_by_a_flat_curve_but_not_by_a_lucky_see
     assert!(told.sentence.starts_with("You chose step 22. The violation became likely at step 13: D "), "{told:?}");
     session.handle(LabMessage::Search(told.choices));
     enter(&mut session, "go there");
-    assert_eq!((session.view.panel, session.playback.event), (Panel::None, 13));
+    assert_eq!((session.current_route().page, session.playback.event), (Page::Run, 13));
     session.handle(RunMessage::Configure(SetupMessage::Seed(1)));
     let lucky = session.workspace.labs.too_late_view(&session).unwrap();
     assert!(lucky.sentence.starts_with("This run has no violation, but"), "{lucky:?}");

@@ -12,6 +12,6 @@ fn open_takes_a_lecture_as_share_does() {
         shared.handle(RunMessage::Opening(OpenMessage::Begin(text.clone())));
         opened.handle(ReadMessage::Files(vec![("lecture.json".to_owned(), text)]));
         assert!(shared.lecture_view().is_some());
-        assert_eq!((opened.view.panel, opened.lecture_view().is_some()), (shared.view.panel, true));
+        assert_eq!((opened.current_route(), opened.lecture_view().is_some()), (shared.current_route(), true));
     }
 }

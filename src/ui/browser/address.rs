@@ -4,7 +4,7 @@ use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsValue;
 use yew::html::Scope;
 
-use super::browser;
+use super::{browser, location};
 use crate::lesson::practice::PRACTICE_LINK_PREFIX;
 use crate::lesson::{Attempt, HOMEWORK_LINK_PREFIX};
 use crate::question::QuestionRef;
@@ -13,7 +13,7 @@ pub(crate) use crate::session::address::{open_message, parse_question};
 use crate::session::questions::sharing::own_question_fragment;
 use crate::session::route::{Page, Route};
 use crate::session::run_page::playground::experiment;
-use crate::session::{Input, PageAddress, Picture, PlayMessage, RunMessage, Session, Tool};
+use crate::session::{Input, PageAddress, Picture, PlayMessage, RunMessage, Session, SideBySideMessage, Tool};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::tools;
 use crate::{explore, lab};
@@ -67,6 +67,11 @@ pub fn named_route() -> Option<Route> {
     if names_home() {
         return Some(Page::Home.into());
     }
+    for (name, page) in [("compare", Page::Comparison), ("charts", Page::Charts)] {
+        if let Some(value) = browser::query_parameter(name) {
+            return Some(Route { item: Some(format!("?{name}={value}{}", browser::fragment())), ..page.into() });
+        }
+    }
     Route::read(&browser::query()).filter(|_| browser::run_in_address().is_empty() && !browser::is_embedded())
 }
 
@@ -85,6 +90,7 @@ pub fn input_for(address: &str) -> Option<Input> {
     match address.strip_prefix("?algorithm=").and_then(|rest| rest.strip_suffix("&page=playground")) {
         Some(algorithm) => Some(Input::Play(PlayMessage::Open(Some(algorithm.to_owned())))),
         None if address.starts_with('#') => Some(open_message(address.to_owned())),
+        None if address.starts_with("?compare=") => Some(SideBySideMessage::Open(address.to_owned()).into()),
         None => Route::read(address).map(Input::Go),
     }
 }
@@ -160,6 +166,8 @@ pub enum HistoryEntry {
 pub struct Address {
     /// Number of opened runs when the browser's history was last written.
     runs_opened: u32,
+    /// The same for charts and comparisons.
+    page_visits: u32,
     /// The page that the current entry of the browser's history stands for.
     route: Route,
     /// The address of the run that was last left for another page, and the number of opened runs then.
@@ -177,6 +185,7 @@ impl Address {
     pub fn new(session: &Session) -> Address {
         Address {
             runs_opened: session.run.opened,
+            page_visits: session.page_visits(),
             route: session.current_route(),
             left_run: None,
             is_navigating: session.run.opening.is_some(),
@@ -189,20 +198,23 @@ impl Address {
     /// Adds an entry to the browser's history if another run or page was opened. Returns whether a run was.
     pub fn push_if_moved(&mut self, session: &Session) -> bool {
         let is_new_run = std::mem::replace(&mut self.runs_opened, session.run.opened) != session.run.opened;
+        let is_new_visit = std::mem::replace(&mut self.page_visits, session.page_visits()) != session.page_visits();
         let route = session.current_route();
         // On the way from a page to a new run, the old run gets no entry.
         let is_on_the_way = session.run.opening.is_some() || session.awaited_question().is_some();
         let has_moved = match route.page {
             Page::Run => is_new_run || route != self.route && !is_on_the_way,
             Page::Idea | Page::Problem => is_new_run || route != self.route,
-            _ => route != self.route,
+            _ => is_new_visit || route != self.route,
         };
         if self.is_navigating || self.is_embedded {
             self.route = route;
         } else if has_moved {
             self.complete_entry(session, is_new_run, route.page);
             // Back ends a lecture, so an entry for its title slide would only show Teach a second time.
-            let entry = if self.route.page == Page::TitleSlide { HistoryEntry::Current } else { HistoryEntry::New };
+            // Charts that open in place of the run before them also take its entry.
+            let is_replaced = self.route.page == Page::TitleSlide || !is_new_run && session.charts_replace_run();
+            let entry = if is_replaced { HistoryEntry::Current } else { HistoryEntry::New };
             self.route = route;
             self.write_if_loaded(session, entry);
         }
@@ -224,7 +236,7 @@ impl Address {
                 let address = with_cut(browser::address_with(&session.run.left), named_cut().as_deref());
                 write_entry(HistoryEntry::Current, &address, browser::stored_file());
             }
-            Page::Run if !is_new_run && !browser::has_own_page() => {
+            Page::Run if !is_new_run => {
                 if is_unnamed {
                     self.write_if_loaded(session, HistoryEntry::Current);
                 }
@@ -268,6 +280,13 @@ impl Address {
         is_settled.then(|| self.write_if_loaded(session, HistoryEntry::Current))?
     }
 
+    /// Does a scheduled write of charts or a comparison now, before a message may replace them.
+    pub fn write_before_leaving(&mut self, session: &Session) {
+        if self.route.page.has_own_runs() && self.write_timer.is_some() && !self.is_navigating {
+            self.write_scheduled(session);
+        }
+    }
+
     /// Stores a large run's file with the changes of the view that `write` skipped, before the page is closed or
     /// reloaded.
     pub fn store_before_unload(&mut self, session: &Session) {
@@ -279,6 +298,10 @@ impl Address {
     /// Writes the address of what is shown. Returns its fragment, which is empty for a run too large for a link.
     pub fn write(&mut self, session: &Session, entry: HistoryEntry) -> String {
         if let Some(address) = self.page_address(session) {
+            if self.route.page.has_own_runs() {
+                location::write(entry, &address);
+                return String::new();
+            }
             // After a reload, a lecture returns to its title slide, which has an entry already.
             let is_repeated = self.route.page == Page::TitleSlide && named_route().as_ref() == Some(&self.route);
             let entry = if is_repeated { HistoryEntry::Current } else { entry };
@@ -336,6 +359,7 @@ impl Address {
         };
         match address {
             PageAddress::Fragment(fragment) => Some(browser::address_with(&fragment)),
+            PageAddress::Whole(address) => Some(address),
             PageAddress::Query(query) => (!self.is_embedded).then(|| browser::path() + &query),
         }
     }
@@ -382,9 +406,6 @@ fn fragment_of(session: &Session) -> String {
 
 /// Writes an entry of the browser's history: an address, and the file of a run that a link can't hold.
 fn write_entry(entry: HistoryEntry, address: &str, file: Option<String>) {
-    if browser::has_own_page() {
-        return;
-    }
     let Some(history) = web_sys::window().and_then(|window| window.history().ok()) else { return };
     let file = file.map_or(JsValue::NULL, JsValue::from);
     // An empty address would leave the last fragment where it is.

@@ -182,14 +182,9 @@ pub fn stored_file() -> Option<String> {
     web_sys::window()?.history().ok()?.state().ok()?.as_string()
 }
 
-/// Whether the address names a comparison or charts. Its fragment then belongs to that page, and not to the session.
+/// Whether the address names a comparison or charts. Its fragment then belongs to that page, and not to the run.
 pub fn has_own_page() -> bool {
-    is_comparing() || query_parameter("charts").is_some()
-}
-
-/// Whether the address names a side-by-side comparison.
-pub fn is_comparing() -> bool {
-    query_parameter("compare").is_some()
+    query_parameter("compare").is_some() || query_parameter("charts").is_some()
 }
 
 /// The fragment of the address, including `#`.
@@ -225,7 +220,9 @@ pub fn address_with(fragment: &str) -> String {
     // The fragment names the run from now on. Only a frame has views to choose from, but `view=watch` also decides
     // how scripts open a run.
     let is_replaced = |pair: &str| {
-        ["algorithm=", "scenario=", "page=", "item=", "present=", "cut="].iter().any(|name| pair.starts_with(name))
+        ["algorithm=", "scenario=", "page=", "item=", "present=", "cut=", "charts=", "compare="]
+            .iter()
+            .any(|name| pair.starts_with(name))
             || pair.starts_with("view=") && pair != "view=watch" && !is_embedded()
     };
     let parameters: Vec<&str> =

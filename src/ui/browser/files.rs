@@ -22,8 +22,11 @@ impl PendingFiles {
         };
         let questions = algorithms.into_iter().map(|algorithm| ("questions", algorithm));
         let lessons = session.wanted_lessons().into_iter().map(|lesson| ("lessons", lesson.to_owned()));
-        let lectures =
-            session.workspace.lectures.wants_lectures(session).then(|| ("lessons", LECTURES_FILE_ID.to_owned()));
+        let lectures = session
+            .workspace
+            .lectures
+            .wants_lectures(session.current_route().page)
+            .then(|| ("lessons", LECTURES_FILE_ID.to_owned()));
         let wanted: Vec<_> = questions
             .chain(lessons)
             .chain(lectures)

@@ -4,6 +4,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
 use super::browser;
+use crate::session::route::Page;
 use crate::session::{Panel, Shown, Tool};
 use crate::ui::header::TOOLS_BUTTON_ID;
 use crate::ui::run_page::DRAWER_ID;
@@ -11,6 +12,8 @@ use crate::ui::run_page::DRAWER_ID;
 #[derive(Default)]
 pub struct FocusTracker {
     panel: Panel,
+    /// Whether a lab was shown with nothing over it.
+    is_at_lab: bool,
     tool: Option<Tool>,
     /// Element that had the focus before the last message. An element under a panel has lost the focus by the time that
     /// the page is drawn.
@@ -29,7 +32,7 @@ impl FocusTracker {
     }
 
     /// Moves the focus into what has opened, or back from what has closed, after the page was drawn.
-    pub fn follow(&mut self, shown: &Shown) {
+    pub fn follow(&mut self, shown: &Shown, page: Page) {
         let (panel, tool) = (shown.view.panel, shown.open_tool());
         let (old_panel, old_tool) =
             (std::mem::replace(&mut self.panel, panel), std::mem::replace(&mut self.tool, tool));
@@ -39,6 +42,11 @@ impl FocusTracker {
             }
             // Where there is something to type, typing is why the panel was opened.
             _ = browser::focus("panel-field") || browser::focus("panel-first");
+        }
+        // A lab only gets its keys while it has the focus.
+        let was_at_lab = std::mem::replace(&mut self.is_at_lab, page == Page::Lab && panel == Panel::None);
+        if self.is_at_lab && !was_at_lab {
+            browser::focus("panel-first");
         }
         if let Some(previous) = self.return_to.take_if(|_| panel == Panel::None).filter(|_| browser::has_lost_focus()) {
             // It may be gone; then the focus stays where the browser puts it.

@@ -1,4 +1,4 @@
-//! The address while a page other than the session's is shown: a comparison, or charts.
+//! The address of a comparison or of charts. Each entry knows how far back the page is that the user came from.
 
 use js_sys::Reflect;
 use wasm_bindgen::JsValue;
@@ -21,8 +21,7 @@ pub fn note_arrival() {
 pub fn write(entry: HistoryEntry, address: &str) {
     let Some(window) = web_sys::window().filter(|_| !browser::is_embedded()) else { return };
     let (Ok(history), Ok(path)) = (window.history(), window.location().pathname()) else { return };
-    let depth = match entry {
-        _ if address.is_empty() => JsValue::NULL,
+    let depth: JsValue = match entry {
         HistoryEntry::New if browser::has_own_page() => depth().saturating_add(1).into(),
         HistoryEntry::New => 0.into(),
         HistoryEntry::Current if history.length() == Ok(1) => NO_WAY_BACK.into(),

@@ -134,14 +134,14 @@ pub fn svg_node(list: &DisplayList, colours: &Colours, options: &SvgOptions<'_>)
 pub fn fill_print_sheet(full_session: &Session) -> Option<()> {
     let document = browser::document()?;
     remove_print_sheet();
-    if full_session.view.panel == Panel::Draw {
+    if full_session.current_route().page == Page::Draw {
         // The session that is shown while a question is open has no drawing.
         return draw::fill_print_sheet(&full_session.workspace.drawing);
     }
     if full_session.current_route().page == Page::Sheet {
         return crate::ui::places::sheet::fill_print_sheet(&full_session.workspace.learning.sheet_form);
     }
-    if full_session.current_route().page != Page::Run || browser::has_own_page() {
+    if full_session.current_route().page != Page::Run {
         return None;
     }
     let session = full_session.visible();

@@ -12,6 +12,7 @@ use crate::charts::state::View;
 use crate::charts::viewer::{ChartMessage, Viewer};
 use crate::model::Time;
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::ChartsMessage;
 use crate::ui::browser::browser;
 use crate::ui::own_page::Playback;
 use crate::ui::widgets::fields;
@@ -203,7 +204,7 @@ pub fn foot(frame: &Frame<'_>, viewer: &Viewer) -> Html {
                 if viewer.state.view == View::Compare {
                     { comparison_choice(frame, viewer) }
                 } else {
-                    <button type="button" title="Open the diagram of this run at the selected moment" onclick={frame.send.reform(|_| Message::Watch(0))}>{ "Watch messages" }</button>
+                    <button type="button" title="Open the diagram of this run at the selected moment" onclick={frame.send.reform(|_| Message::Session(ChartsMessage::Watch(0)))}>{ "Watch messages" }</button>
                     { frame.button("boxed", "Compare…", ChartMessage::Show(View::Compare)) }
                 }
             </div>

@@ -16,13 +16,12 @@ const ALL_STEPS: i64 = 100_000;
 
 pub fn listeners(link: &Scope<Charts>, props: &Props) -> Vec<EventListener> {
     let props = props.clone();
-    let messages: [fn() -> Message; 2] = [|| Message::Navigated, || Message::Repaint];
-    own_page::listeners(link, messages, move |event, link| handle_key(event, link, &props))
+    own_page::listeners(link, || Message::Repaint, move |event, link| handle_key(event, link, &props))
 }
 
 fn handle_key(event: &KeyboardEvent, link: &Scope<Charts>, props: &Props) {
-    let (is_shown, key) = (link.get_component().is_some_and(|host| host.page.is_some()), event.key());
-    if !is_shown || key == "/" || props.session.borrow().view.panel != Panel::None {
+    let key = event.key();
+    if key == "/" || props.session.borrow().view.panel != Panel::None {
         return;
     }
     event.stop_propagation();

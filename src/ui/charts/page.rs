@@ -13,7 +13,7 @@ use crate::charts::totals::{Total, totals};
 use crate::charts::viewer::{ChartMessage, Results, Viewer};
 use crate::charts::words::{self, Heading};
 use crate::scene::draw::glyph::GlyphKind;
-use crate::session::{ChartsCommand, Input, Shown};
+use crate::session::{ChartsMessage, Input, Shown};
 use crate::ui::browser::browser;
 use crate::ui::own_page;
 use crate::ui::widgets::icon::icon;
@@ -101,7 +101,7 @@ pub fn charts(frame: &Frame<'_>, viewer: &Viewer) -> Html {
 }
 
 fn header(frame: &Frame<'_>, has_link: bool) -> Html {
-    let on_copy = has_link.then(|| frame.send.reform(|_| Message::Command(ChartsCommand::CopyLink)));
+    let on_copy = has_link.then(|| frame.send.reform(|_| Message::Session(ChartsMessage::CopyLink)));
     own_page::header(frame.shown, on_copy, frame.send.reform(|_| Message::Close), frame.dispatch)
 }
 
@@ -121,8 +121,9 @@ fn context_line(frame: &Frame<'_>, viewer: &Viewer) -> Html {
     let is_changed = viewer.is_scenario_changed();
     let current = current.filter(|_| !is_changed);
     let title = if is_changed { format!("{} (changed)", document.title) } else { document.title.clone() };
-    let onchange =
-        frame.send.reform(|event: Event| Message::PickScenario(browser::field_number(&event).unwrap_or(usize::MAX)));
+    let onchange = frame.send.reform(|event: Event| {
+        Message::Session(ChartsMessage::PickScenario(browser::field_number(&event).unwrap_or(usize::MAX)))
+    });
     let group = |label: &'static str, as_charts: bool| {
         let choices = viewer.scenarios.iter().enumerate().filter(|(_, choice)| choice.opens_as_charts == as_charts);
         let options: Vec<Html> = choices
@@ -217,7 +218,7 @@ fn compared(frame: &Frame<'_>, viewer: &Viewer) -> Html {
                 <div class="measures-name">
                     <h2>{ name.clone() }</h2>
                     <ul>{ for totals(run.measurements(), &viewer.choices, viewer.compared_until()).into_iter().map(total) }</ul>
-                    <button type="button" class="boxed" aria-label={format!("Watch messages: {name}")} onclick={frame.send.reform(move |_| Message::Watch(index))}>{ "Watch" }</button>
+                    <button type="button" class="boxed" aria-label={format!("Watch messages: {name}")} onclick={frame.send.reform(move |_| Message::Session(ChartsMessage::Watch(index)))}>{ "Watch" }</button>
                     { warnings(run) }
                 </div>
                 { run_chart(frame, viewer, results, index) }

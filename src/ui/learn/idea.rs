@@ -14,7 +14,7 @@ const TEXT_ID: &str = "lesson-idea";
 
 /// The page, if a lesson is showing its idea.
 pub fn idea_page(session: &Session, dispatch: &Callback<Input>) -> Option<Html> {
-    let (lesson, is_start) = session.workspace.learning.shown_idea(session)?;
+    let (lesson, is_start) = session.workspace.learning.shown_idea()?;
     let guides = session.workspace.explore.guides();
     let topic = |id: &'static str| {
         let ((name, purpose), guide) = (name_and_purpose(id)?, guides.guide(id));

@@ -13,6 +13,7 @@ use crate::session::{Input, RunMessage, Session, Tool, WriteMessage};
 use crate::side_by_side::builtin;
 use crate::sim::{BuiltinScenario, Plan};
 use crate::ui::run_page::panels::about;
+use crate::ui::side_by_side;
 use crate::ui::widgets::buttons::on_follow_send;
 
 pub fn page(session: &Session, route: &Route, dispatch: &Callback<Input>) -> Html {
@@ -65,7 +66,7 @@ fn scenarios(session: &Session, id: &str, all: &[BuiltinScenario], dispatch: &Ca
     whole.sort_by_key(|scenario| Some(scenario.id) != starter);
     let comparisons = builtin::all().iter().filter(|builtin| builtin.algorithms.iter().any(|own| own == id));
     let comparisons = comparisons.map(|builtin| {
-        html! { <li><a href={format!("?compare={}", builtin.id)}>{ &builtin.title }</a><p class="row-more">{ &builtin.summary }</p></li> }
+        html! { <li>{ side_by_side::link(&builtin.id, &builtin.title, false, dispatch) }<p class="row-more">{ &builtin.summary }</p></li> }
     });
     html! {
         <div class="cols scenario-lists">

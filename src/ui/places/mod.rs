@@ -12,8 +12,10 @@ use yew::prelude::*;
 
 use super::app::{App, AppMessage};
 use super::browser::browser;
+use super::charts::Charts;
 use super::header::{HEADING_ID, header, share_button};
 use super::learn::{self, gradebook, lectures, summary};
+use super::side_by_side::SideBySide;
 use super::widgets::icon::icon;
 use super::{assignment, draw, hub, lab};
 use crate::explore::{chapters, name_and_purpose};
@@ -26,6 +28,9 @@ pub fn page(app: &App, route: &Route, link: &Scope<App>, dispatch: &Callback<Inp
     let session = &*app.session.borrow();
     let contents = match route.page {
         Page::Run | Page::Home | Page::TitleSlide => return html! {},
+        // These have headers of their own.
+        Page::Charts => return html! { <Charts session={app.session.clone()} dispatch={dispatch.clone()} /> },
+        Page::Comparison => return html! { <SideBySide session={app.session.clone()} dispatch={dispatch.clone()} /> },
         Page::Scenarios | Page::Code => algorithm::page(session, route, dispatch),
         Page::Practice => practice::page(session, route.algorithm.as_deref(), link, dispatch),
         Page::Idea => learn::idea_page(session, dispatch).unwrap_or_default(),
@@ -65,7 +70,7 @@ pub fn title(session: &Session, route: &Route) -> Option<String> {
     let workspace = &session.workspace;
     let own = match route.page {
         Page::Run | Page::Home | Page::Practice | Page::Teach | Page::Create => None,
-        Page::Idea => workspace.learning.shown_idea(session).map(|(lesson, _)| lesson.title.clone()),
+        Page::Idea => workspace.learning.shown_idea().map(|(lesson, _)| lesson.title.clone()),
         Page::Problem => session.beat_view().map(|beat| beat.title),
         Page::Summary => workspace.learning.lesson_end().map(|end| format!("Results: {}", end.title)),
         Page::Assignment => {
@@ -80,6 +85,8 @@ pub fn title(session: &Session, route: &Route) -> Option<String> {
         Page::Sheet => Some(sheet::TITLE.to_owned()),
         Page::StudentId => workspace.learning.awaiting_id.as_ref().map(|homework| homework.lesson.title.clone()),
         Page::Draw => Some("Draw".to_owned()),
+        Page::Charts => Some(workspace.charts.title()),
+        Page::Comparison => Some(workspace.side_by_side.title().to_owned()),
     };
     let title = own.or(route.page.place().map(str::to_owned))?;
     let algorithm = route.algorithm.as_deref().and_then(name_and_purpose);
@@ -166,7 +173,9 @@ pub fn file_button(label: &'static str, choosing: Choosing, on_chosen: Callback<
 
 /// What to say in place of a list whose files haven't arrived.
 pub fn missing_list(session: &Session, things: &str) -> Html {
-    let text = match session.wanted_lessons().is_empty() && !session.workspace.lectures.wants_lectures(session) {
+    let text = match session.wanted_lessons().is_empty()
+        && !session.workspace.lectures.wants_lectures(session.current_route().page)
+    {
         true => format!("The {things} couldn't be loaded. Check your connection and try again."),
         false => format!("Loading the {things} …"),
     };

@@ -6,12 +6,11 @@ use crate::explore::SearchTarget;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::route::Page;
 use crate::session::{
-    Destination, ExploreMessage, Input, LabMessage, Panel, PanelMessage, QuestionMessage, ResultRow, Session,
-    SideBySideCommand, ViewMessage, WriteMessage,
+    Destination, ExploreMessage, Input, LabMessage, LectureMessage, Panel, PanelMessage, QuestionMessage, ResultRow,
+    Session, SideBySideMessage, ViewMessage, WriteMessage,
 };
 use crate::ui::app::SharedSession;
 use crate::ui::browser::{address, browser};
-use crate::ui::own_page;
 use crate::ui::widgets::buttons::is_plain_click;
 use crate::ui::widgets::icon::{icon, sized_icon};
 
@@ -110,11 +109,12 @@ fn result_row(result: ResultRow, is_chosen: bool, shared: &SharedSession, dispat
 }
 
 fn open(destination: &Destination, shared: &SharedSession, dispatch: &Callback<Input>) {
+    let page = shared.borrow().current_route().page;
     let mut inputs = match destination {
         Destination::InApp(target) => shared.borrow().workspace.explore.inputs_to_open(*target, &shared.borrow()),
         Destination::List(page) => vec![ExploreMessage::Show(*page).into()],
         Destination::Sight(sight) => {
-            vec![Input::Show { sight: *sight, is_run_on_screen: own_page::is_at_run(&shared.borrow()) }]
+            vec![Input::Show { sight: *sight, is_run_on_screen: page == Page::Run }]
         }
         Destination::Page(page) => match address::input_for(page) {
             Some(input) => vec![PanelMessage::Close.into(), input],
@@ -124,7 +124,9 @@ fn open(destination: &Destination, shared: &SharedSession, dispatch: &Callback<I
     if let [first, command] = &mut inputs[..]
         && *first == PanelMessage::Show(Panel::None).into()
     {
-        match needs_no_run(command) {
+        let is_about_page =
+            matches!(command, Input::Charts(_) | Input::SideBySide(_) | Input::Lecture(LectureMessage::AddShown));
+        match needs_no_run(command) || is_about_page && page.has_own_runs() {
             true => *first = PanelMessage::Close.into(),
             false => {
                 *first = Input::Go(Page::Run.into());
@@ -152,10 +154,8 @@ pub fn needs_no_run(command: &Input) -> bool {
         | Input::FirstProgram(_)
         | Input::Read(_) => true,
         Input::Lab(message) => !matches!(message, LabMessage::TooLate(_)),
-        Input::Panel(message) => {
-            matches!(message, PanelMessage::Show(Panel::Learn | Panel::Open))
-        }
-        Input::SideBySide(command) => matches!(command, SideBySideCommand::ShowList),
+        Input::ShowPage(page) => *page != Page::Scenarios,
+        Input::SideBySide(message) => matches!(message, SideBySideMessage::Open(_)),
         Input::Write(message) => *message == WriteMessage::Show,
         Input::View(message) => matches!(message, ViewMessage::NextTheme),
         _ => false,

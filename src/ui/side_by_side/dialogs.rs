@@ -1,55 +1,103 @@
 //! The dialogs "Compare with…" and "Add a fault to both runs".
 
+use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
-use super::{Dialog, Message, page};
+use super::{link, page};
 use crate::model::ProcessId;
+use crate::session::side_by_side::Dialog;
+use crate::session::{Input, Panel, PanelMessage, SideBySideMessage};
 use crate::side_by_side::builtin;
 use crate::side_by_side::change::{ChangeEdit, ChangeForm, ChangeKind};
 use crate::side_by_side::fault_form::{FaultEdit, FaultForm, FaultKind};
 use crate::side_by_side::link::LIST_ID;
 use crate::ui::browser::browser;
+use crate::ui::own_page::Props;
 
-pub fn dialog(dialog: &Dialog, node: &NodeRef, send: &Callback<Message>) -> Html {
+/// Shows the session's dialog as a modal one.
+pub struct SideBySideDialog {
+    node: NodeRef,
+}
+
+impl Component for SideBySideDialog {
+    /// The user closes the dialog.
+    type Message = ();
+    type Properties = Props;
+
+    fn create(_: &Context<Self>) -> Self {
+        super::adopt_styles();
+        SideBySideDialog { node: NodeRef::default() }
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, (): ()) -> bool {
+        // The browser also reports the end of a dialog that Escape has closed in the session already.
+        let is_open = ctx.props().session.borrow().view.panel == Panel::SideBySide;
+        if is_open {
+            ctx.props().dispatch.emit(PanelMessage::Close.into());
+        }
+        false
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let session = ctx.props().session.borrow();
+        let close = ctx.link().callback(|()| ());
+        let contents = session.workspace.side_by_side.dialog.as_ref();
+        contents.map(|contents| dialog(contents, &self.node, &close, &ctx.props().dispatch)).unwrap_or_default()
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        if let Some(dialog) = self.node.cast::<HtmlDialogElement>().filter(|dialog| !dialog.open()) {
+            // This fails only if the dialog is no longer on the page.
+            let _ = dialog.show_modal();
+        }
+    }
+}
+
+fn dialog(dialog: &Dialog, node: &NodeRef, close: &Callback<()>, dispatch: &Callback<Input>) -> Html {
+    let send = dispatch.reform(Input::SideBySide);
     let (title, fields, error, action) = match dialog {
         Dialog::CompareWith(Ok(form)) => {
             let preview = form.preview();
-            let fields = change_fields(form, preview.as_deref().unwrap_or_default(), &send.reform(Message::EditChange));
+            let fields = change_fields(
+                form,
+                preview.as_deref().unwrap_or_default(),
+                &send.reform(SideBySideMessage::EditChange),
+            );
             ("Compare with…", fields, preview.err().map(|error| error.to_string()), Some("Compare"))
         }
         Dialog::CompareWith(Err(reason)) => ("Compare with…", html! {}, Some(reason.clone()), None),
         Dialog::BreakBoth(form, error) => {
-            let fields = fault_fields(form, &send.reform(Message::EditFault));
+            let fields = fault_fields(form, &send.reform(SideBySideMessage::EditFault));
             ("Add a fault to both runs", fields, error.as_ref().map(ToString::to_string), Some("Add fault"))
         }
     };
     let onsubmit = send.reform(|event: SubmitEvent| {
         event.prevent_default();
-        Message::Submit
+        SideBySideMessage::Submit
     });
     html! {
-        <dialog ref={node.clone()} class="sbs-dialog" aria-labelledby="sbs-dialog-title" onclose={send.reform(|_| Message::CloseDialog)}>
+        <dialog ref={node.clone()} class="sbs-dialog" aria-labelledby="sbs-dialog-title" onclose={close.reform(|_| ())}>
             <form {onsubmit}>
                 <h2 id="sbs-dialog-title">{ title }</h2>
                 { fields }
                 <div role="alert">if let Some(error) = error { <p class="sbs-error">{ error }</p> }</div>
                 <div class="sbs-buttons">
                     if let Some(action) = action { <button type="submit" class="primary">{ action }</button> }
-                    <button type="button" class="boxed" onclick={send.reform(|_| Message::CloseDialog)}>{ "Cancel" }</button>
+                    <button type="button" class="boxed" onclick={close.reform(|_| ())}>{ "Cancel" }</button>
                 </div>
             </form>
-            if let Dialog::CompareWith(form) = dialog { { related_comparisons(form.as_deref().ok()) } }
+            if let Dialog::CompareWith(form) = dialog { { related_comparisons(form.as_deref().ok(), dispatch) } }
         </dialog>
     }
 }
 
-fn related_comparisons(form: Option<&ChangeForm>) -> Html {
+fn related_comparisons(form: Option<&ChangeForm>, dispatch: &Callback<Input>) -> Html {
     let id = form.map_or("", ChangeForm::algorithm_id);
     let related = builtin::all().iter().filter(|builtin| builtin.algorithms.iter().any(|algorithm| algorithm == id));
     html! {
         <div class="sbs-related">
-            { page::links(related) }
-            <a href={format!("?compare={LIST_ID}")}>{ "All built-in comparisons" }</a>
+            { page::links(related, dispatch) }
+            { link(LIST_ID, "All built-in comparisons", false, dispatch) }
         </div>
     }
 }

@@ -4,11 +4,11 @@ use orrery_scene::internal::split_names;
 use yew::prelude::*;
 
 use super::picture::{Pictures, STAGE_ID};
-use super::{HEADING_ID, Message};
+use super::{HEADING_ID, Message, link};
 use crate::deck;
 use crate::paint::colours::Colours;
 use crate::paint::svg::SvgOptions;
-use crate::session::{Input, Shown, SideBySideCommand};
+use crate::session::{Input, Shown, SideBySideMessage};
 use crate::side_by_side::builtin::{self, Builtin};
 use crate::side_by_side::error::ComparisonError;
 use crate::side_by_side::link::LIST_ID;
@@ -37,8 +37,8 @@ impl Frame<'_> {
         self.send.reform(move |_| Message::Viewer(message.clone()))
     }
 
-    fn on_command(&self, command: SideBySideCommand) -> Callback<MouseEvent> {
-        self.send.reform(move |_| Message::Command(command))
+    fn on_command(&self, command: SideBySideMessage) -> Callback<MouseEvent> {
+        self.send.reform(move |_| Message::Session(command.clone()))
     }
 }
 
@@ -54,18 +54,18 @@ pub fn list(frame: &Frame<'_>, error: Option<&ComparisonError>) -> Html {
                 if let Some(error) = error {
                     <p class="sbs-error" role="alert"><b>{ "The comparison can’t be opened. " }</b>{ error.to_string() }</p>
                 }
-                { links(builtin::all().iter()) }
+                { links(builtin::all().iter(), frame.dispatch) }
             </main>
         </>
     }
 }
 
 /// Links to built-in comparisons, with their summaries.
-pub fn links(builtins: impl Iterator<Item = &'static Builtin>) -> Html {
-    let link = |builtin: &'static Builtin| {
-        html! { <li><a href={format!("?compare={}", builtin.id)}>{ &builtin.title }</a><span>{ &builtin.summary }</span></li> }
+pub fn links(builtins: impl Iterator<Item = &'static Builtin>, dispatch: &Callback<Input>) -> Html {
+    let row = |builtin: &'static Builtin| {
+        html! { <li>{ link(&builtin.id, &builtin.title, false, dispatch) }<span>{ &builtin.summary }</span></li> }
     };
-    html! { <ul class="sbs-links">{ for builtins.map(link) }</ul> }
+    html! { <ul class="sbs-links">{ for builtins.map(row) }</ul> }
 }
 
 pub fn comparison(frame: &Frame<'_>, viewer: &Viewer, pictures: &Pictures) -> Html {
@@ -76,7 +76,7 @@ pub fn comparison(frame: &Frame<'_>, viewer: &Viewer, pictures: &Pictures) -> Ht
         if !cases.is_empty() {
             <nav class="own-switch" aria-label="Cases">
                 for case in cases {
-                    <a href={format!("?compare={}", case.id)} aria-current={(case.title == comparison.title).then_some("page")}>{ &case.case }</a>
+                    { link(&case.id, &case.case, case.title == comparison.title, frame.dispatch) }
                 }
             </nav>
         }
@@ -96,7 +96,7 @@ pub fn comparison(frame: &Frame<'_>, viewer: &Viewer, pictures: &Pictures) -> Ht
                 </div>
                 // No one could follow two sentences for each step that goes by.
                 <p class="unseen" role="status">if !viewer.is_playing { { spoken(viewer, &reports) } }</p>
-                { explanation(viewer) }
+                { explanation(viewer, frame.dispatch) }
             </main>
         </>
     }
@@ -143,7 +143,7 @@ fn spoken(viewer: &Viewer, reports: &[Report; 2]) -> String {
 }
 
 fn header(frame: &Frame<'_>, has_link: bool) -> Html {
-    let on_copy = has_link.then(|| frame.on_command(SideBySideCommand::CopyLink));
+    let on_copy = has_link.then(|| frame.on_command(SideBySideMessage::CopyLink));
     own_page::header(frame.shown, on_copy, frame.send.reform(|_| Message::Close), frame.dispatch)
 }
 
@@ -158,7 +158,7 @@ fn introduction(frame: &Frame<'_>, viewer: &Viewer) -> Html {
             } else {
                 <p>
                     <span><b>{ "Added to both runs: " }</b>{ faults.join("; ") }{ "." }</span>
-                    <button type="button" class="boxed" onclick={frame.on_command(SideBySideCommand::Undo)}>{ "Undo" }</button>
+                    <button type="button" class="boxed" onclick={frame.on_command(SideBySideMessage::Viewer(ViewerMessage::Undo))}>{ "Undo" }</button>
                 </p>
             }
             if comparison.notes.len() > MAX_OPEN_NOTES {
@@ -197,7 +197,7 @@ fn run(
             <div class="sbs-card">
                 <div class="sbs-name">
                     <h2>{ name.clone() }</h2>
-                    <button type="button" class="boxed" aria-label={format!("Open run: {name}")} onclick={frame.send.reform(move |_| Message::OpenAlone(index))}>{ "Open run" }</button>
+                    <button type="button" class="boxed" aria-label={format!("Open run: {name}")} onclick={frame.send.reform(move |_| Message::Session(SideBySideMessage::OpenAlone(index)))}>{ "Open run" }</button>
                 </div>
                 <p class={classes!("sbs-outcome", class)}>{ icon(report.status.glyph()) }{ &report.outcome }</p>
                 <p class="sbs-detail">{ marked(&report.detail) }</p>
@@ -230,12 +230,12 @@ fn controls(frame: &Frame<'_>, viewer: &Viewer) -> Html {
             if viewer.comparison.can_run_longer {
                 <button type="button" class="wide" onclick={frame.on_click(ViewerMessage::RunLonger)}>{ "Run longer" }</button>
             }
-            <button type="button" class="wide boxed" onclick={frame.on_command(SideBySideCommand::BreakBoth)}>{ "What if…?" }</button>
+            <button type="button" class="wide boxed" onclick={frame.on_command(SideBySideMessage::BreakBoth)}>{ "What if…?" }</button>
         </div>
     }
 }
 
-fn explanation(viewer: &Viewer) -> Html {
+fn explanation(viewer: &Viewer, dispatch: &Callback<Input>) -> Html {
     let comparison = &viewer.comparison;
     let (assumptions, is_changed) = (comparison.unmet_assumptions(), !comparison.added_faults().is_empty());
     let mut algorithms: Vec<_> = comparison.sides.iter().filter_map(|side| side.algorithm()).collect();
@@ -254,7 +254,7 @@ fn explanation(viewer: &Viewer) -> Html {
                 <h2>{ "Where to go next" }</h2>
                 <ul>
                     for (id, name) in algorithms { <li><a href={format!("guides/{id}/")}>{ format!("Guide: {name}") }</a></li> }
-                    <li><a href={format!("?compare={LIST_ID}")}>{ "All side-by-side comparisons" }</a></li>
+                    <li>{ link(LIST_ID, "All side-by-side comparisons", false, dispatch) }</li>
                 </ul>
             </section>
         </div>

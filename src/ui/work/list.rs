@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::lifetime;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::route::Page;
-use crate::session::{Input, ItemKind, ItemList, ItemRow, Panel, Session, StoreStatus, WorkMessage};
+use crate::session::{Input, ItemKind, ItemList, ItemRow, Session, StoreStatus, WorkMessage};
 use crate::ui::browser::browser;
 use crate::ui::widgets::buttons::{on_click_send, on_single_click};
 use crate::ui::widgets::icon::icon;
@@ -113,7 +113,8 @@ pub fn item_list(session: &Session, kind: ItemKind, dispatch: &Callback<Input>) 
 pub fn warning(session: &Session, dispatch: &Callback<Input>) -> Html {
     let status = StoreStatus::of(session);
     // The list of all work says the same, and an audience doesn't need to see it.
-    let is_hidden = status.is_dismissed || session.view.panel == Panel::Open || session.view.presenting.is_some();
+    let is_hidden =
+        status.is_dismissed || session.current_route().page == Page::Create || session.view.presenting.is_some();
     let problem = status.not_saved.or(status.unreadable);
     let expiry = (problem.is_none() && session.workspace.work.has_changed).then(lifetime::expiry_warning).flatten();
     let Some(text) = problem.or(expiry.map(str::to_owned)).filter(|_| !is_hidden) else { return html! {} };

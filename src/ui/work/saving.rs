@@ -80,7 +80,7 @@ impl Saving {
                 lifetime::note_export();
                 dispatch.emit(WorkMessage::Refresh.into());
             }
-            Some(FileRequest::CopyLink(fragment)) => clipboard::copy(base_url() + &fragment, "Copied.", dispatch),
+            Some(FileRequest::CopyLink { address, notice }) => clipboard::copy(base_url() + &address, notice, dispatch),
             Some(FileRequest::ChooseBackup) => self.file_dialog = choose_backup(dispatch.clone()),
             None => {}
         }

@@ -6,10 +6,9 @@ use yew::prelude::*;
 use super::editor::EDITOR_ID;
 use super::first_program::first_program_button;
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::route::Page;
 use crate::session::write::lines::run_thumbnail;
-use crate::session::{
-    EXAMPLE_PROGRAMS, ExampleProgram, Input, ItemKind, ItemList, ItemRow, Panel, PanelMessage, Session, WriteMessage,
-};
+use crate::session::{EXAMPLE_PROGRAMS, ExampleProgram, Input, ItemKind, ItemList, ItemRow, Session, WriteMessage};
 use crate::ui::browser::browser;
 use crate::ui::widgets::buttons::{on_click_send, on_single_click};
 use crate::ui::widgets::icon::{icon, inline_svg};
@@ -66,7 +65,7 @@ pub fn footer(session: &Session, dispatch: &Callback<Input>) -> Html {
                 <button type="button" class="wide primary" onclick={on_begin}>{ format!("Start with {}", session.card().name) }</button>
             </div>
             <div class="foot-time">
-                <button type="button" class="wide" onclick={on_click_send(dispatch, PanelMessage::Show(Panel::Open))}>{ "Open a file" }</button>
+                <button type="button" class="wide" onclick={on_click_send(dispatch, Input::ShowPage(Page::Create))}>{ "Open a file" }</button>
             </div>
         </footer>
     }

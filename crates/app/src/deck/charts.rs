@@ -12,8 +12,8 @@ use crate::scene::draw::display_list::DisplayList;
 use crate::scene::draw::path::pt;
 use crate::scene::draw::text::{Font, FontWeight};
 use crate::scene::draw::theme::Tone;
+use crate::session::address::split_address;
 use crate::session::combined::slides::PageWords;
-use crate::session::lecture::link::split_address;
 
 /// Charts are laid out for a laptop, and this enlargement makes their labels as large as a projector's.
 const ZOOM: f32 = 1.8;

@@ -8,8 +8,8 @@ use crate::scene::draw::display_list::{DisplayList, Fill, Glyph, ItemGroup, Text
 use crate::scene::draw::path::{Rect, pt};
 use crate::scene::draw::text::{Font, FontTable, FontWeight, TextMeasure};
 use crate::scene::draw::theme::{Hue, Tone};
+use crate::session::address::split_address;
 use crate::session::combined::slides::PageWords;
-use crate::session::lecture::link::split_address;
 use crate::side_by_side::error::ComparisonError;
 use crate::side_by_side::report::{Report, Status};
 use crate::side_by_side::viewer::Viewer;

@@ -11,6 +11,7 @@ pub mod api;
 pub mod assignment;
 mod cache;
 mod challenge;
+pub mod charts;
 pub mod combined;
 mod commands;
 pub mod control;
@@ -33,6 +34,7 @@ pub mod run_page;
 mod session;
 pub mod setup;
 mod shown;
+pub mod side_by_side;
 mod state;
 mod tools;
 mod update;
@@ -131,7 +133,7 @@ pub use lesson::homework::homework_of;
 pub use lesson::sheet::SheetForm;
 pub use message::DeckSource;
 pub use message::PlayButton;
-pub use message::{ChartsCommand, EditorCommand, SideBySideCommand};
+pub use message::{ChartsMessage, EditorCommand, SideBySideMessage};
 pub use message::{
     Drawer, ItemKind, PinMessage, ProblemMessage, ScenarioMessage, SheetMessage, Sight, SpeakerMessage, WorkMessage,
 };

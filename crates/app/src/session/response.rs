@@ -3,6 +3,7 @@
 //! A feature, such as the search for bugs or the drawing of a run, sees what is shown and changes itself. Whatever else
 //! is to happen it returns.
 
+use crate::session::message::route::Page;
 use std::rc::Rc;
 
 use crate::document::{Exercise, OpenedDocument};
@@ -47,6 +48,10 @@ pub(super) enum Effect {
 pub(super) enum SessionChange {
     /// Shows a panel over the run, and pauses playback.
     ShowPanel(Panel),
+    /// Shows a page in place of the run, and pauses playback.
+    ShowPage(Page),
+    /// Shows a page, which may be the run's own. The run goes on playing.
+    SetPage(Page),
     /// Goes to this event.
     Seek(u32),
     /// Selects the event at the playhead, and shows what could have caused it.
@@ -182,8 +187,8 @@ impl Response {
         self
     }
 
-    /// Shows a page in place of the run.
-    pub fn go_to(page: super::message::route::Page) -> Response {
+    /// Goes to a page as a link to it would.
+    pub fn go_to(page: Page) -> Response {
         Response::send(Input::Go(page.into()))
     }
 

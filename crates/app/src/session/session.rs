@@ -11,18 +11,20 @@ use crate::session::analysis::history::HistoryPanel;
 use crate::session::analysis::sweep::SweepPanel;
 use crate::session::assignment::desk::Assignments;
 use crate::session::challenge::opening::Challenges;
+use crate::session::charts::Charts;
 use crate::session::drawing::draw::DrawingPanel;
 use crate::session::events::event_filter::EventFilter;
 use crate::session::explore::page::Explore;
 use crate::session::lab::Labs;
 use crate::session::lecture::desk::LectureLibrary;
 use crate::session::lesson::learning::Learning;
+use crate::session::message::EditorCommand;
 use crate::session::message::route::Route;
-use crate::session::message::{ChartsCommand, EditorCommand, SideBySideCommand};
 use crate::session::opening::reading::ReadingPanel;
 use crate::session::run::branches::UndoStack;
 use crate::session::run::stage::{Feedback, RunChanges, Stage};
 use crate::session::shown::Shown;
+use crate::session::side_by_side::SideBySide;
 use crate::session::state::lens::LensView;
 use crate::session::work::autosave::SavedWork;
 use crate::session::write::act::WritingPanel;
@@ -43,24 +45,25 @@ pub struct Session {
     /// Whether an input is on its way through the steps.
     pub(super) is_handling: bool,
     pub(super) navigation: Navigation,
-    /// A command that the side-by-side page hasn't taken yet.
-    pub side_by_side_command: Cell<Option<SideBySideCommand>>,
-    /// A command that the page of the charts hasn't taken yet.
-    pub charts_command: Cell<Option<ChartsCommand>>,
     /// A command that the editor hasn't taken yet.
     pub editor_command: Cell<Option<EditorCommand>>,
     pub workspace: Workspace,
     pub feedback: Feedback,
 }
 
-/// Where the user is. Only `update/navigation.rs` changes it.
-#[derive(Default)]
+/// Where the user is. Only `update` changes it.
+#[derive(Clone, Default)]
 pub(super) struct Navigation {
     pub route: Route,
     /// The serial number of the run when the route was last updated.
     pub run_serial: u32,
     /// Whether the run is only there because a session always has one.
     pub is_run_unopened: bool,
+    /// The number of charts and comparisons that were shown.
+    pub visits: u32,
+    /// Whether the user came from the run to the charts or the comparison that are shown.
+    pub is_over_run: bool,
+    pub charts_replace_run: bool,
 }
 
 impl Deref for Session {
@@ -87,8 +90,6 @@ impl From<Shown> for Session {
             run_changes: RunChanges::default(),
             is_handling: false,
             navigation: Navigation::default(),
-            side_by_side_command: Cell::new(None),
-            charts_command: Cell::new(None),
             editor_command: Cell::new(None),
             workspace: Workspace::new(shown),
             feedback: Feedback::default(),
@@ -125,6 +126,8 @@ pub struct Workspace {
     pub lectures: LectureLibrary,
     pub challenges: Challenges,
     pub labs: Labs,
+    pub charts: Charts,
+    pub side_by_side: SideBySide,
     pub assignments: Assignments,
     /// The question that is to be asked as soon as its file has arrived.
     pub awaited: Option<QuestionRef>,
@@ -148,6 +151,8 @@ impl Workspace {
             lectures: LectureLibrary::default(),
             challenges: Challenges::default(),
             labs: Labs::default(),
+            charts: Charts::default(),
+            side_by_side: SideBySide::default(),
             assignments: Assignments::default(),
             awaited: None,
         }
@@ -226,6 +231,8 @@ impl Session {
             lectures,
             challenges,
             labs,
+            charts,
+            side_by_side,
             assignments: _,
         } = workspace;
         (
@@ -244,6 +251,8 @@ impl Session {
                 lectures,
                 challenges,
                 labs,
+                charts,
+                side_by_side,
             },
         )
     }
@@ -264,4 +273,6 @@ pub(super) struct Features<'a> {
     pub lectures: &'a mut LectureLibrary,
     pub challenges: &'a mut Challenges,
     pub labs: &'a mut Labs,
+    pub charts: &'a mut Charts,
+    pub side_by_side: &'a mut SideBySide,
 }

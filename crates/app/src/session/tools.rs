@@ -12,13 +12,15 @@ use crate::session::events::cut::restore_cut;
 use crate::session::interfere::split::update_split;
 use crate::session::interfere::typing::type_text;
 use crate::session::lecture::edit::StepSources;
+use crate::session::message::route::Page;
 use crate::session::message::{
-    CausalityMessage, Input, LabMessage, LessonMessage, OpenMessage, PlayMessage, PresentMessage, RunMessage,
+    CausalityMessage, Input, LabMessage, LectureMessage, LessonMessage, OpenMessage, Panel, PlayMessage,
+    PresentMessage, RunMessage,
 };
 use crate::session::opening::replay::{begin_reading_link, replay_slice, stop_opening};
 use crate::session::questions::draft::set_draft_ending;
 use crate::session::questions::exercise::update_exercise;
-use crate::session::response::Response;
+use crate::session::response::{Response, SessionChange};
 use crate::session::run::stage::Stage;
 use crate::session::run_page::drawer::{follow_with_drawer, open_tool};
 use crate::session::run_page::picture::arena::update_arena;
@@ -155,7 +157,8 @@ pub(super) fn after_message(session: &mut Session, message: &Input) {
 fn refresh_tools(session: &mut Session, message: &Input) {
     ask(session, |features, shown| features.work.follow_message(message, shown));
     ask(session, |features, shown| features.lectures.continue_lecture_after(message, shown, features.learning));
-    ask(session, |features, shown| features.learning.regrade_lesson(message, shown));
+    let page = session.navigation.route.page;
+    ask(session, |features, shown| features.learning.regrade_lesson(message, page, shown));
     ask(session, |features, shown| features.challenges.rejudge_challenge(message, shown));
     let (stage, features) = &mut session.parts();
     follow_with_drawer(stage, message);
@@ -163,6 +166,7 @@ fn refresh_tools(session: &mut Session, message: &Input) {
     features.labs.refresh_too_late(stage);
     features.explore.drop_stale_lab_moves(stage);
     session.pass_on_run_changes();
+    session.follow_with_charts(message);
 }
 
 /// Shows the run to a feature, and carries out its response.
@@ -173,11 +177,12 @@ fn ask(session: &mut Session, feature: impl FnOnce(&mut Features<'_>, &Shown) ->
 }
 
 fn dispatch_input(session: &mut Session, input: Input) {
+    let page = session.navigation.route.page;
     let (stage, features) = &mut session.parts();
     let response = match input {
         Input::FileArrived => return session.resume_pending_lesson(),
         Input::GuidesArrived(files) => return features.explore.set_guides(&files),
-        Input::Charts(command) => return session.charts_command.set(Some(command)),
+        Input::Charts(message) => features.charts.update(message, page, stage),
         Input::Editor(command) => return session.pass_to_editor(command),
         Input::ShowWhy(property) => {
             stage.causality.explained = None;
@@ -188,12 +193,16 @@ fn dispatch_input(session: &mut Session, input: Input) {
         Input::RestoreCut(counts) => return restore_cut(stage, &counts),
         Input::Assignment(message) => return session.update_assignment(message),
         Input::Go(route) => return session.go_to(route),
+        Input::ShowPage(page) => {
+            session.show_page(page);
+            return session.reset_search();
+        }
         Input::Problem(message) => features.learning.update_problem(message, stage),
         Input::Sheet(message) => features.learning.update_sheet(message, stage),
         Input::Refuse(text) => Response::refuse(text),
         Input::ShowLessonIdea => features.learning.show_idea(),
         Input::FirstProgram(index) => features.writing.open_step(index, stage, features.learning),
-        Input::SideBySide(command) => return session.side_by_side_command.set(Some(command)),
+        Input::SideBySide(message) => features.side_by_side.update(message, page, stage),
         Input::PlayOnTo(text) => {
             set_draft_ending(stage, text);
             return features.work.questions.save(None, stage);
@@ -216,7 +225,12 @@ fn dispatch_input(session: &mut Session, input: Input) {
         Input::Causality(message) => return update_causality(stage, message),
         Input::Compare(message) => return update_comparison(stage, message),
         Input::Lens(message) => return update_lens(stage, message),
-        Input::Exercise(message) => return update_exercise(stage, message),
+        Input::Exercise(message) => {
+            let had_form = stage.view.panel == Panel::Exercise;
+            update_exercise(stage, message);
+            // The form closes when its question is saved, which is then asked in the run.
+            (had_form && stage.view.panel == Panel::None).then_some(SessionChange::SetPage(Page::Run)).into()
+        }
 
         // These may be for any of several features.
         Input::Run(message) => return session.update_run(message),
@@ -227,22 +241,11 @@ fn dispatch_input(session: &mut Session, input: Input) {
         // These only read the run, and return what should happen.
         Input::Lesson(message) => features.learning.update(message, stage),
         Input::Challenge(message) => features.challenges.update(message, stage, features.learning),
-        Input::Lecture(message) => {
-            let (learning, drawing) = (&*features.learning, &*features.drawing);
-            let sources = StepSources {
-                learning,
-                drawing,
-                lab: features.labs.open.as_ref(),
-                saved_drawings: features.work.drawings.items(),
-                undo_stack: stage.undo_stack,
-                shares_undone: *stage.shares_undone,
-            };
-            features.lectures.update(message, stage, &sources)
-        }
+        Input::Lecture(message) => update_lecture(message, page, stage, features),
         Input::Present(message) => features.lectures.update_presentation(message, stage, features.learning),
         Input::Write(message) => features.writing.update(message, stage, features.learning),
         Input::Keymap(message) => stage.view.keymap.update(message),
-        Input::Explore(message) => features.explore.update(message, stage),
+        Input::Explore(message) => features.explore.update(message, page, stage),
         Input::Lab(LabMessage::Search(moves)) => features.explore.open_lab_search(moves),
         Input::Lab(message) => features.labs.update(message, stage),
         Input::Sweep(message) => features.sweeps.update(message, stage),
@@ -268,4 +271,22 @@ fn dispatch_input(session: &mut Session, input: Input) {
         | Input::Play(_) => unreachable!("applied by every session"),
     };
     session.respond(response);
+}
+
+/// A new slide gets whatever the page shows.
+fn update_lecture(message: LectureMessage, page: Page, stage: &Stage<'_>, features: &mut Features<'_>) -> Response {
+    match (&message, page) {
+        (LectureMessage::AddShown, Page::Charts) => return features.charts.add_to_lecture(),
+        (LectureMessage::AddShown, Page::Comparison) => return features.side_by_side.add_to_lecture(),
+        _ => {}
+    }
+    let sources = StepSources {
+        learning: features.learning,
+        drawing: features.drawing,
+        lab: if page == Page::Lab { features.labs.open.as_ref() } else { None },
+        saved_drawings: features.work.drawings.items(),
+        undo_stack: stage.undo_stack,
+        shares_undone: *stage.shares_undone,
+    };
+    features.lectures.update(message, stage, &sources)
 }

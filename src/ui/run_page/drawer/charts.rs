@@ -6,14 +6,15 @@ use gloo_timers::callback::Timeout;
 use orrery_scene::internal::{TimeCharts, least_height, time_picture};
 use yew::prelude::*;
 
+use crate::charts::state::View;
 use crate::model::Time;
 use crate::scene::draw::theme::{Theme, Tone};
+use crate::session::charts::has_measures;
 use crate::session::run_page::drawer::charts::run_charts;
 use crate::session::run_page::picture::measures::{LiveMeasures, RunToMeasure};
 use crate::session::run_page::playground::clock::now;
-use crate::session::{ChartsCommand, Input, Shown};
+use crate::session::{ChartsMessage, Input, Shown};
 use crate::ui::browser::browser;
-use crate::ui::charts::has_measures;
 use crate::ui::own_page::Canvases;
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::disclosure::Disclosure;
@@ -102,7 +103,7 @@ fn measures(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     html! {
         <>
             <LiveCharts ..props />
-            <div class="verbs"><button type="button" class="boxed" onclick={on_click_send(dispatch, Input::Charts(ChartsCommand::OverTime))}>{ "Open the full charts" }</button></div>
+            <div class="verbs"><button type="button" class="boxed" onclick={on_click_send(dispatch, ChartsMessage::Show(View::Time))}>{ "Open the full charts" }</button></div>
         </>
     }
 }

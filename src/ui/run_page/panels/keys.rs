@@ -36,9 +36,11 @@ impl App {
         if event.default_prevented() || event.alt_key() {
             return None;
         }
+        let page = session.current_route().page;
         let has_command_key = event.ctrl_key() || event.meta_key();
         // A presenter's remote has only these keys, so they work even on a slider or with single keys off.
-        if let Some(message) = session.workspace.lectures.remote_key(&session, &key).filter(|_| !has_command_key) {
+        if let Some(message) = session.workspace.lectures.remote_key(&session, page, &key).filter(|_| !has_command_key)
+        {
             return Some(message);
         }
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
@@ -51,7 +53,7 @@ impl App {
         if is_character && (session.view.panel == Panel::Search || self.waiting_for_tools.contains(&open_search)) {
             return Some(ExploreMessage::Type(key).into());
         }
-        if session.view.panel == Panel::Draw && !is_character {
+        if page == Page::Draw && session.view.panel == Panel::None && !is_character {
             // Either key for adding to a lecture means the drawing here, because the run isn't on screen.
             let adds_step = arena::key(&session, &key, event.shift_key()).is_some_and(|message| {
                 matches!(message, Input::Lecture(LectureMessage::AddShown | LectureMessage::AddDrawing))
@@ -60,8 +62,7 @@ impl App {
                 return Some(LectureMessage::AddDrawing.into());
             }
         }
-        let page = session.current_route().page;
-        if page != Page::Run && session.view.panel == page.panel() {
+        if page != Page::Run && session.view.panel == Panel::None {
             // Escape only leads to a run that the user has come from.
             let has_run = self.address.has_left_run() || page == Page::Idea || session.view.presenting.is_some();
             let message = arena::key(&session, &key, event.shift_key()).filter(|_| !has_command_key)?;

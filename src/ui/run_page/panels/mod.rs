@@ -22,6 +22,7 @@ use crate::ui::app::{App, SharedSession};
 use crate::ui::canvas::export;
 use crate::ui::run_page::drawer;
 use crate::ui::search;
+use crate::ui::side_by_side::dialogs::SideBySideDialog;
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::fields;
 use crate::ui::widgets::icon::icon;
@@ -45,8 +46,9 @@ pub fn panel(
         Panel::Search => {
             return html! { <search::Search session={shared.clone()} dispatch={dispatch.clone()} /> };
         }
-        // These are pages.
-        Panel::Explore | Panel::Draw | Panel::Lab | Panel::Open | Panel::Learn => return html! {},
+        Panel::SideBySide => {
+            return html! { <SideBySideDialog session={shared.clone()} dispatch={dispatch.clone()} /> };
+        }
         Panel::Card if recorded.is_some() => {
             ("About this run", recorded.map_or(html! {}, |run| record::panel(session, run, dispatch)))
         }

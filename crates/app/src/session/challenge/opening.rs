@@ -10,7 +10,7 @@ use crate::session::Phase;
 use crate::session::challenge::follow::reveal_impossible;
 use crate::session::lesson::learning::Learning;
 use crate::session::message::route::Page;
-use crate::session::message::{ChallengeContinuation, ChallengeMessage, LessonContinuation, Panel, PlaybackMessage};
+use crate::session::message::{ChallengeContinuation, ChallengeMessage, LessonContinuation, PlaybackMessage};
 use crate::session::response::{Response, SessionChange};
 use crate::session::run::policy::Guide;
 use crate::session::shown::{RECORDED_AHEAD, Shown};
@@ -160,7 +160,7 @@ impl Challenges {
             .and(SessionChange::SetGuide(Guide::Challenge))
             .and(LessonContinuation::Close)
             .and(SessionChange::ShowRunAlone)
-            .and(SessionChange::SetPanel(Panel::None)))
+            .and(SessionChange::SetPage(Page::Run)))
     }
 
     /// Plays a shortest solution from where the person begins.

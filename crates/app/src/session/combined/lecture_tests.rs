@@ -258,5 +258,5 @@ fn closing_the_form_for_a_question_returns_to_teach() {
     session.handle(PanelMessage::Show(Panel::Exercise));
     assert_eq!((session.current_route().page, session.view.panel), (Page::Teach, Panel::Exercise));
     session.handle(PanelMessage::Close);
-    assert_eq!((session.current_route().page, session.view.panel), (Page::Teach, Page::Teach.panel()));
+    assert_eq!((session.current_route().page, session.view.panel), (Page::Teach, Panel::None));
 }

@@ -133,7 +133,7 @@ impl Session {
 
     /// The algorithms whose questions Practice needs: those that it scores, and the one that it is limited to.
     fn algorithms_to_practice(&self) -> Vec<String> {
-        if self.view.panel != Panel::Learn {
+        if !self.navigation.route.page.needs_lessons() {
             return Vec::new();
         }
         let learning = &self.workspace.learning;
@@ -145,7 +145,7 @@ impl Session {
     /// The lessons whose files the page is to fetch now, by id; [`CHALLENGES_FILE_ID`] is the file of the challenges.
     pub fn wanted_lessons(&self) -> Vec<&'static str> {
         let learning = &self.workspace.learning;
-        let needs_lessons = self.view.panel == Panel::Learn
+        let needs_lessons = self.navigation.route.page.needs_lessons()
             || self.waiting.pending_beat.is_some()
             || !learning.submissions.rows.is_empty();
         // The search knows challenges by their goals.

@@ -80,7 +80,7 @@ impl SpeakerNotes {
     /// The message for a key that was pressed in the notes window. A remote control sends its keys there while that
     /// window has the focus.
     pub fn key_message(session: &Session, key: &str, shift: bool) -> Option<Input> {
-        session.workspace.lectures.remote_key(session, key).or_else(|| {
+        session.workspace.lectures.remote_key(session, session.navigation.route.page, key).or_else(|| {
             arena::key(session, key, shift).filter(|message| match message {
                 Input::Act(ActMessage::Choose(_)) => {
                     session.questions.active.as_ref().is_some_and(|active| active.phase == Phase::Open)

@@ -1,12 +1,13 @@
 //! Every command by name and key: one table for the keyboard, the search and the sheet of keys.
 
+use crate::charts::state::View;
 use crate::lab::LabKind;
 use crate::lesson::practice::{MIX_LINK, NEXT_LINK};
 use crate::scene::input::arrangement::ArenaLayout;
 use crate::session::message::route::Page;
 use crate::session::message::{
     AssignmentMessage, DeckSource, Input, LessonMessage, LinkFor, Picture, PinMessage, ProblemMessage, ScenarioMessage,
-    SideBySideCommand, SpeakerMessage, Tool, WorkMessage,
+    SideBySideMessage, SpeakerMessage, Tool, WorkMessage,
 };
 use crate::session::{
     ActMessage, ArenaMessage, BranchMessage, CausalityMessage, ChallengeMessage, CompareMessage, DiagramMessage,
@@ -14,6 +15,8 @@ use crate::session::{
     LensMessage, OpenMessage, Panel, PanelMessage, PlaybackMessage, PresentMessage, QuestionMessage, QuickAction,
     ReadMessage, RunMessage, SelectionMessage, TooLateMessage, ViewMessage, WriteMessage,
 };
+use crate::side_by_side::link::LIST_ID;
+use crate::side_by_side::viewer::ViewerMessage;
 
 /// A command: its name, its keys and the message that it sends.
 #[derive(Clone, Debug, PartialEq)]
@@ -172,11 +175,11 @@ fn view_commands() -> Vec<Command> {
 
 fn run_commands() -> Vec<Command> {
     vec![
-        run_command("Choose an algorithm or a scenario", &["g"], PanelMessage::Show(Panel::Explore)),
+        run_command("Choose an algorithm or a scenario", &["g"], Input::ShowPage(Page::Scenarios)),
         run_command("Change the processes, links, seed, and rules", &["s"], PanelMessage::Show(Panel::Setup)),
         run_command("Show this scenario's question", &["'"], QuestionMessage::Again),
         run_command("Go to the next question", &["\""], QuestionMessage::Next),
-        run_command("Practice: guided lessons", &["!"], PanelMessage::Show(Panel::Learn)),
+        run_command("Practice: guided lessons", &["!"], Input::ShowPage(Page::Practice)),
         run_command("Challenges: steer a run to a goal", &["F2"], ChallengeMessage::ShowList(true)),
         run_command("Run many seeds and compare the outcomes", &["d"], PanelMessage::Show(Panel::Sweep)),
         run_command("Find a bug (model checking)", &["Shift+w"], PanelMessage::Show(Panel::Check)),
@@ -360,16 +363,20 @@ fn side_by_side_commands() -> [Command; 5] {
         command(
             "Compare with another algorithm, parameter, or rule",
             &["side by side", "compare two algorithms", "make a comparison"][..],
-            SideBySideCommand::CompareWith,
+            SideBySideMessage::CompareWith,
         ),
-        command("Show all side-by-side comparisons", &["built-in comparisons"], SideBySideCommand::ShowList),
+        command(
+            "Show all side-by-side comparisons",
+            &["built-in comparisons"],
+            SideBySideMessage::Open(format!("?compare={LIST_ID}")),
+        ),
         command(
             "Add a fault to both runs of a comparison",
             &["same fault in both", "break both runs of a comparison"],
-            SideBySideCommand::BreakBoth,
+            SideBySideMessage::BreakBoth,
         ),
-        command("Undo the last fault in both runs", &[], SideBySideCommand::Undo),
-        command("Copy a link to this comparison", &["share a comparison"], SideBySideCommand::CopyLink),
+        command("Undo the last fault in both runs", &[], SideBySideMessage::Viewer(ViewerMessage::Undo)),
+        command("Copy a link to this comparison", &["share a comparison"], SideBySideMessage::CopyLink),
     ]
 }
 
@@ -412,12 +419,12 @@ fn editor_commands() -> [Command; 10] {
 }
 
 fn charts_commands() -> [Command; 4] {
-    use crate::session::message::ChartsCommand::{Compare, CopyLink, OverTime, Sweep};
+    use crate::session::message::ChartsMessage::{CopyLink, Show};
     let command = |name, synonyms, command| searched(name, synonyms, Input::Charts(command));
     [
-        command("Chart this run's measures", &["plot over time", "gauges and counters"][..], OverTime),
-        command("Chart this run with and without a rule", &["compare measures"], Compare),
-        command("Sweep a parameter and chart a measure", &["plot against a parameter"], Sweep),
+        command("Chart this run's measures", &["plot over time", "gauges and counters"][..], Show(View::Time)),
+        command("Chart this run with and without a rule", &["compare measures"], Show(View::Compare)),
+        command("Sweep a parameter and chart a measure", &["plot against a parameter"], Show(View::Sweep)),
         command("Copy a link to these charts", &["share charts"], CopyLink),
     ]
 }

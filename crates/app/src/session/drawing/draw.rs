@@ -1,5 +1,6 @@
 //! The drawing that a person makes: its text, what is chosen in it, and every change of it.
 
+use crate::session::message::route::Page;
 use std::rc::Rc;
 
 use crate::model::{Map, ProcessId};
@@ -200,7 +201,7 @@ impl DrawingPanel {
                 if self.text.is_empty() {
                     self.set_text(STARTER_DRAWING.to_owned());
                 }
-                return Response::with_changes([SessionChange::ShowPanel(Panel::Draw)]);
+                return Response::with_changes([SessionChange::ShowPage(Page::Draw)]);
             }
             DrawMessage::FromRun => return self.copy_from_run(shown),
             DrawMessage::New => {
@@ -306,7 +307,7 @@ impl DrawingPanel {
         match record_of(shown.recording(), &shown.run.title, from, to) {
             Ok(run) => {
                 self.set_text_with_undo(crate::recorded::write_text(&run));
-                Response::with_changes([SessionChange::ShowPanel(Panel::Draw)])
+                Response::with_changes([SessionChange::ShowPage(Page::Draw)])
             }
             Err(error) => Response::refuse(format!("Couldn't draw that: {error}.")),
         }

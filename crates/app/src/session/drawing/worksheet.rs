@@ -2,6 +2,7 @@
 //!
 //! `#worksheet=` and base64url of deflated JSON. The answers are not in it: they are worked out from the drawing.
 
+use crate::session::message::route::Page;
 use serde::{Deserialize, Serialize};
 
 use crate::lesson::{pack_link, unpack_link};
@@ -9,7 +10,7 @@ use crate::recorded::{CountingRule, LogicalClock, read_text};
 use crate::scene::drawing::Blanks;
 use crate::session::drawing::draw::{DrawingPanel, STARTER_DRAWING};
 use crate::session::drawing::saved::SavedDrawing;
-use crate::session::message::{DrawMessage, Panel};
+use crate::session::message::DrawMessage;
 use crate::session::response::{Response, SessionChange};
 use crate::session::shown::Shown;
 use crate::store::Shelf;
@@ -81,6 +82,6 @@ impl DrawingPanel {
             self.cuts = saved.cuts;
         }
         self.restore_answers(shelf);
-        Response::with_changes([SessionChange::ShowPanel(Panel::Draw)])
+        Response::with_changes([SessionChange::ShowPage(Page::Draw)])
     }
 }

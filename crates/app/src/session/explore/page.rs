@@ -1,5 +1,6 @@
 //! The state of the search, and the list that it shows while its field is empty.
 
+use crate::session::message::route::Page;
 use std::cell::OnceCell;
 
 use orrery_atlas::internal::listed_scenarios;
@@ -159,13 +160,13 @@ impl Explore {
         }
     }
 
-    pub(in crate::session) fn update(&mut self, message: ExploreMessage, shown: &Shown) -> Response {
+    pub(in crate::session) fn update(&mut self, message: ExploreMessage, current: Page, shown: &Shown) -> Response {
         match message {
             ExploreMessage::Show(page) => {
                 (self.page, self.query, self.chosen) = (page, String::new(), 0);
-                if !matches!(shown.view.panel, Panel::Explore | Panel::Search) {
+                if shown.view.panel != Panel::Search && !matches!(current, Page::Scenarios | Page::Code) {
                     self.entry_page = page;
-                    return Response::with_changes([SessionChange::ShowPanel(Panel::Explore)]);
+                    return SessionChange::ShowPage(Page::Scenarios).into();
                 }
             }
             ExploreMessage::Search(text) => {
@@ -174,7 +175,7 @@ impl Explore {
             }
             ExploreMessage::Type(letter) => {
                 let query = self.query.clone() + &letter;
-                return self.update(ExploreMessage::Search(query), shown);
+                return self.update(ExploreMessage::Search(query), current, shown);
             }
             ExploreMessage::Choose(by) => {
                 let result_count = self.results(&self.query, shown).rows().count().max(1);

@@ -2,11 +2,11 @@
 
 use crate::catalog::{self, CatalogEntry};
 use crate::explore::{Page, PageKind, SearchHit, SearchTarget};
-use crate::session::commands;
 use crate::session::explore::found::MAX_RESULTS;
 use crate::session::explore::page::Explore;
 use crate::session::explore::places::{self, PLAYGROUND_WORDS};
 use crate::session::message::{ExplorePage, Sight};
+use crate::session::shortcut_commands;
 use crate::session::shown::Shown;
 use crate::sim::BuiltinScenario;
 
@@ -100,8 +100,9 @@ impl Explore {
         };
         let groups = match self.page {
             ExplorePage::Commands => {
-                let rows =
-                    (0..).zip(commands()).map(|(number, command)| row(SearchTarget::Command(number), command.name, ""));
+                let rows = (0..)
+                    .zip(shortcut_commands())
+                    .map(|(number, command)| row(SearchTarget::Command(number), command.name, ""));
                 vec![group("Commands", rows.collect())]
             }
             ExplorePage::Concepts => {

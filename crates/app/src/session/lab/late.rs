@@ -1,6 +1,7 @@
 //! “When was it too late?”: the learner guesses the step from which a violation was likely, sees the curve of its
 //! probability by step, and changes the run until that curve is flat.
 
+use crate::session::message::route::Page;
 use std::rc::Rc;
 
 use crate::catalog;
@@ -8,7 +9,7 @@ use crate::lab::TOO_LATE_BADGE;
 use crate::links::{DelayDistribution, Network};
 use crate::scene::words::telling;
 use crate::session::lab::Labs;
-use crate::session::message::{Input, Panel, PlaybackMessage, RunMessage, SetupMessage, TooLateMessage};
+use crate::session::message::{Input, PlaybackMessage, RunMessage, SetupMessage, TooLateMessage};
 use crate::session::response::{Response, SessionChange};
 use crate::session::shown::Shown;
 use crate::sim::Plan;
@@ -163,7 +164,7 @@ impl Labs {
         });
         Response::with_changes([
             SessionChange::ShowRunAlone,
-            SessionChange::SetPanel(Panel::None),
+            SessionChange::SetPage(Page::Run),
             SessionChange::LeaveQuestion,
             SessionChange::Seek(if is_story_playing { 0 } else { last_event }),
         ])

@@ -3,7 +3,8 @@
 pub(in crate::session) mod late;
 
 use crate::lab::{Badges, Lab, TOO_LATE_LINK};
-use crate::session::message::{LabMessage, Panel, PresentMessage, TooLateMessage};
+use crate::session::message::route::Page;
+use crate::session::message::{LabMessage, PresentMessage, TooLateMessage};
 use crate::session::response::{Response, SessionChange};
 use crate::session::shown::Shown;
 
@@ -47,6 +48,6 @@ impl Labs {
             }
         }
         self.link = self.open.as_ref().map(Lab::link).unwrap_or_default();
-        Response::with_changes([SessionChange::ShowPanel(Panel::Lab)])
+        Response::with_changes([SessionChange::ShowPage(Page::Lab)])
     }
 }

@@ -8,7 +8,7 @@ use crate::session::lecture::place::{PausedLecture, RunIdentity, StepProgress};
 use crate::session::lecture::votes::Votes;
 use crate::session::lesson::learning::Learning;
 use crate::session::message::route::Page;
-use crate::session::message::{DeckSource, LectureId, LectureMessage, Panel};
+use crate::session::message::{DeckSource, LectureId, LectureMessage};
 use crate::session::response::Response;
 use crate::session::shown::Shown;
 
@@ -148,8 +148,8 @@ impl LectureLibrary {
     }
 
     /// Whether the page is to fetch the lectures that ship.
-    pub fn wants_lectures(&self, shown: &Shown) -> bool {
-        shown.view.panel == Panel::Learn && self.shipped.is_empty() && !self.has_load_failed
+    pub fn wants_lectures(&self, page: Page) -> bool {
+        page.needs_lessons() && self.shipped.is_empty() && !self.has_load_failed
     }
 
     pub(in crate::session) fn import_lecture(&mut self, text: &str) -> Response {

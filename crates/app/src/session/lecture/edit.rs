@@ -10,7 +10,7 @@ use crate::session::lecture::experiment::experiment_item;
 use crate::session::lecture::view::{playground_title, step_title};
 use crate::session::lesson::learning::Learning;
 use crate::session::message::route::Page;
-use crate::session::message::{DeckSource, LectureField, LectureId, LectureMessage, Panel, QuestionMessage};
+use crate::session::message::{DeckSource, LectureField, LectureId, LectureMessage, QuestionMessage};
 use crate::session::questions::sharing::{linkable_question, question_fragment};
 use crate::session::response::Response;
 use crate::session::run::branches::UndoStack;
@@ -28,6 +28,7 @@ pub(in crate::session) struct StepSources<'a> {
     pub learning: &'a Learning,
     pub drawing: &'a DrawingPanel,
     pub saved_drawings: &'a [SavedDrawing],
+    /// The lab, if its page is shown.
     pub lab: Option<&'a Lab>,
     pub undo_stack: &'a UndoStack,
     /// Whether undone forks are shared with a run.
@@ -219,7 +220,7 @@ impl LectureLibrary {
 /// The shown lab, lesson, question or run as a lecture item, or why it cannot be one.
 fn current_lecture_item(shown: &Shown, sources: &StepSources<'_>) -> Result<LectureItem, &'static str> {
     let StepSources { learning, undo_stack, shares_undone, .. } = *sources;
-    if let Some(lab) = sources.lab.filter(|_| shown.view.panel == Panel::Lab) {
+    if let Some(lab) = sources.lab {
         return Ok(LectureItem::SharedLink { title: lab.kind.title().to_owned(), link: lab.link() });
     }
     // Homework isn't stored with the page, so a step can't refer to it by its id.

@@ -10,9 +10,10 @@ use crate::session::lecture::link::{LinkKind, is_page_link};
 use crate::session::lecture::place::{RunIdentity, StepProgress};
 use crate::session::lecture::presentation::{begin_presentation, change_presentation};
 use crate::session::lesson::learning::Learning;
+use crate::session::message::route::Page;
 use crate::session::message::{
-    Continuation, Input, LabMessage, LectureContinuation, LessonContinuation, LessonMessage, Panel, QuestionMessage,
-    RunMessage,
+    ChartsMessage, Continuation, Input, LabMessage, LectureContinuation, LessonContinuation, LessonMessage,
+    QuestionMessage, RunMessage, SideBySideMessage,
 };
 use crate::session::questions::asked::next_question;
 use crate::session::questions::story::remote_control_stops;
@@ -97,7 +98,7 @@ impl LectureLibrary {
         (self.open, self.interrupted) = (Some(open), None);
         // Files that failed to load for the lecture's page get another chance.
         response
-            .and(SessionChange::SetPanel(Panel::None))
+            .and(SessionChange::SetPage(Page::Run))
             .then(QuestionMessage::RetryLoading)
             .and(LectureContinuation::ShowStep)
     }
@@ -142,8 +143,8 @@ impl LectureLibrary {
         Response::of(SessionChange::SetWaiting(Waiting { pending_beat: None, ..shown.waiting.clone() }))
             // Files that failed to load earlier get another chance.
             .then(QuestionMessage::RetryLoading)
-            // Overlays of the previous step would hide this one.
-            .and((shown.view.panel == Panel::Lab).then_some(SessionChange::SetPanel(Panel::None)))
+            // The page and the overlays of the previous step would hide this one.
+            .and(SessionChange::SetPage(Page::Run))
             .and(change_presentation(shown, |it| (it.framed, it.code, it.counts_votes) = (false, false, false)))
             .and(LectureContinuation::ShowStep)
     }
@@ -308,8 +309,10 @@ fn show_link(link: &str) -> Response {
     let cover_run = || Response::of(SessionChange::LeaveQuestion).and(PlaybackChange::SetPlaying(false));
     match LinkKind::of(link) {
         LinkKind::Lab => cover_run().then(LabMessage::Open(link.to_owned())),
-        // The page shows these by itself.
-        LinkKind::Text | LinkKind::Comparison | LinkKind::Charts => cover_run(),
+        LinkKind::Comparison => cover_run().then(SideBySideMessage::Open(link.to_owned())),
+        LinkKind::Charts => cover_run().then(ChartsMessage::Open(link.to_owned())),
+        // The page shows this by itself.
+        LinkKind::Text => cover_run(),
         LinkKind::Drawing => {
             let refusal = "This slide's drawing is corrupted. Add it to the lecture again.";
             cover_run().and(DrawingPanel::from_link(link).is_none().then(|| Response::refuse(refusal.to_owned())))

@@ -37,9 +37,3 @@ impl LinkKind {
 pub(crate) fn is_page_link(link: &str) -> bool {
     link != TOO_LATE_LINK && matches!(LinkKind::of(link), LinkKind::Lab | LinkKind::Comparison | LinkKind::Charts)
 }
-
-/// The value and the fragment of `?NAME=VALUE#FRAGMENT`.
-pub fn split_address(address: &str) -> (&str, &str) {
-    let (query, fragment) = address.split_once('#').unwrap_or((address, ""));
-    (query.split(['=', '&']).nth(1).unwrap_or_default(), fragment)
-}

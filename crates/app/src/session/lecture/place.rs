@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::lab::LAB_LINK_PREFIX;
 use crate::lesson::{Lecture, LectureItem, parse_lesson_step};
 use crate::session::Phase;
 use crate::session::lecture::desk::{LectureLibrary, OpenLecture};
+use crate::session::lecture::link::LinkKind;
 use crate::session::lecture::presentation::change_presentation;
 use crate::session::lecture::votes::Votes;
 use crate::session::lesson::learning::Learning;
@@ -269,10 +269,11 @@ impl LectureLibrary {
         let Some(PausedLecture { mut open, progress, shows_notes, .. }) = self.interrupted.take() else {
             return Response::refuse("No lecture is paused. You can start one from Teach.".to_owned());
         };
-        // Presenting closes a lab, so its step has to open it again.
+        // Presenting leads to the run, so a step that has another page has to open it again.
         let item = open.lecture.steps.get(open.step_number.saturating_sub(1)).map(|step| &step.show);
-        let is_lab = matches!(item, Some(LectureItem::SharedLink { link, .. }) if link.starts_with(LAB_LINK_PREFIX));
-        if !keeps_run || is_lab {
+        let has_page = matches!(item, Some(LectureItem::SharedLink { link, .. })
+            if matches!(LinkKind::of(link), LinkKind::Lab | LinkKind::Comparison | LinkKind::Charts));
+        if !keeps_run || has_page {
             open.waiting = Some(progress);
         }
         self.present_lecture(open, shows_notes, shown)

@@ -5,6 +5,7 @@ use crate::scene::words::{consequence, sentence};
 use crate::session::Phase;
 use crate::session::lecture::desk::LectureLibrary;
 use crate::session::lesson::learning::Learning;
+use crate::session::message::route::Page;
 use crate::session::message::{Input, Panel, PresentMessage, Tool};
 use crate::session::questions::exercise::all_notes;
 use crate::session::response::{PlaybackChange, Response, SessionChange, ViewChange};
@@ -47,8 +48,8 @@ pub struct PresentationCaption {
 
 impl LectureLibrary {
     /// Like [`presenter_key`], but it also leads out of a lab that is a step of the lecture.
-    pub fn remote_key(&self, shown: &Shown, key: &str) -> Option<Input> {
-        let is_lab_step = shown.view.panel == Panel::Lab && self.lecture_page_link().is_some();
+    pub fn remote_key(&self, shown: &Shown, page: Page, key: &str) -> Option<Input> {
+        let is_lab_step = page == Page::Lab && shown.view.panel == Panel::None && self.lecture_page_link().is_some();
         match key {
             "PageDown" if is_lab_step => Some(PresentMessage::On.into()),
             "PageUp" if is_lab_step => Some(PresentMessage::Back.into()),
@@ -56,6 +57,7 @@ impl LectureLibrary {
                 Some(PresentMessage::Code.into())
             }
             "Escape" if is_lab_step => Some(PresentMessage::Toggle.into()),
+            _ if page.lies_over_run() => None,
             _ => presenter_key(shown, key),
         }
     }
@@ -152,7 +154,7 @@ pub(in crate::session) fn begin_presentation(shown: &Shown, shows_notes: bool) -
     Response::of(ViewChange::SetPresentation(Some(presentation)))
         .and(shows_run_alone.then_some(SessionChange::ShowRunAlone))
         .and(ViewChange::SetTheme(Theme::Projector))
-        .and(SessionChange::SetPanel(Panel::None))
+        .and(SessionChange::SetPage(Page::Run))
 }
 
 pub(in crate::session) fn toggle_blank_screen(shown: &Shown) -> Response {

@@ -7,14 +7,15 @@ use crate::question::notes_in;
 use crate::session::Phase;
 use crate::session::lesson::learning::{Learning, OpenBeat};
 use crate::session::lesson::reach::is_out_of_reach;
-use crate::session::message::{Input, LessonContinuation, Panel, PanelMessage};
+use crate::session::message::route::Page;
+use crate::session::message::{Input, LessonContinuation, PanelMessage};
 use crate::session::response::{PlaybackChange, Response, ViewChange};
 use crate::session::shown::Shown;
 
 impl Learning {
     /// Grades the open beat again after a message.
-    pub(in crate::session) fn regrade_lesson(&mut self, message: &Input, shown: &Shown) -> Response {
-        if !matches!(shown.view.panel, Panel::Learn | Panel::Search) {
+    pub(in crate::session) fn regrade_lesson(&mut self, message: &Input, page: Page, shown: &Shown) -> Response {
+        if !page.needs_lessons() {
             // Once the summary of a lesson is closed, Practice shows its lists again.
             self.finished_lesson = None;
             self.idea.take_if(|_| shown.waiting.pending_beat.is_none());

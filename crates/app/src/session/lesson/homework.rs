@@ -3,7 +3,6 @@
 use crate::document::{Document, DocumentBranch, DocumentView, Exercise};
 use crate::lesson::{Homework, HomeworkError};
 use crate::session::lesson::learning::Learning;
-use crate::session::message::Panel;
 use crate::session::message::route::Page;
 use crate::session::response::{Response, SessionChange};
 use crate::session::shown::Shown;
@@ -39,7 +38,7 @@ impl Learning {
             Some(Ok((homework, part))) => {
                 let id = homework.lesson.id.clone();
                 self.keep_homework(homework);
-                Response::of(SessionChange::SetPanel(Panel::None)).and(self.open_lesson(id, part, shown))
+                Response::of(SessionChange::SetPage(Page::Run)).and(self.open_lesson(id, part, shown))
             }
         }
     }

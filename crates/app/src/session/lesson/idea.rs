@@ -1,5 +1,6 @@
 //! The idea that a lesson opens with. It lies over the lesson's run and isn't a part, because links count the parts.
 
+use crate::session::message::route::Page;
 use std::sync::OnceLock;
 
 use serde_json::Value;
@@ -7,7 +8,6 @@ use serde_json::Value;
 use crate::explore::LESSON_GUIDES;
 use crate::lesson::Lesson;
 use crate::session::lesson::learning::Learning;
-use crate::session::message::Panel;
 use crate::session::response::{Response, SessionChange};
 use crate::session::shown::Shown;
 
@@ -36,7 +36,7 @@ impl Learning {
 
     /// The change that shows the idea over a part that has just opened, if the lesson starts with it.
     pub(super) fn idea_over_part(&self, id: &str) -> Option<SessionChange> {
-        self.idea.as_ref().filter(|idea| idea.lesson_id == id).map(|_| SessionChange::SetPanel(Panel::Learn))
+        self.idea.as_ref().filter(|idea| idea.lesson_id == id).map(|_| SessionChange::SetPage(Page::Idea))
     }
 
     /// Shows the idea of the open lesson again.
@@ -45,12 +45,12 @@ impl Learning {
             return Response::refuse("Start a lesson from Practice to read its introduction.".to_owned());
         };
         self.idea = Some(OpenIdea { lesson_id: open.lesson_id.clone(), is_start: false });
-        SessionChange::ShowPanel(Panel::Learn).into()
+        SessionChange::ShowPage(Page::Idea).into()
     }
 
     /// The lesson whose idea is on the screen, and whether that lesson is just starting.
-    pub fn shown_idea(&self, shown: &Shown) -> Option<(&Lesson, bool)> {
-        let idea = self.idea.as_ref().filter(|_| matches!(shown.view.panel, Panel::Learn | Panel::Search))?;
+    pub fn shown_idea(&self) -> Option<(&Lesson, bool)> {
+        let idea = self.idea.as_ref()?;
         let open = self.open.as_ref().filter(|open| open.lesson_id == idea.lesson_id)?;
         Some((self.lessons().get(&open.lesson_id)?, idea.is_start))
     }
@@ -75,7 +75,7 @@ mod tests {
     use crate::session::session::Session;
 
     fn idea(session: &Session) -> Option<(&str, bool)> {
-        session.workspace.learning.shown_idea(session).map(|(lesson, is_start)| (lesson.id.as_str(), is_start))
+        session.workspace.learning.shown_idea().map(|(lesson, is_start)| (lesson.id.as_str(), is_start))
     }
 
     #[test]
@@ -99,19 +99,19 @@ mod tests {
     fn a_link_to_a_part_and_a_resumed_lesson_skip_the_idea_but_can_reopen_it() {
         let mut session = Session::landing();
         session.handle(LessonMessage::OpenAt("transactions".to_owned(), 0));
-        assert_eq!(session.view.panel, Panel::None);
+        assert_eq!(session.current_route().page, Page::Run);
         session.handle(QuestionMessage::Arrive);
         session.handle(QuestionMessage::Answer(GivenAnswer::Choice(0)));
         session.handle(LessonMessage::Leave);
         session.handle(LessonMessage::Open("transactions".to_owned()));
-        assert_eq!(session.view.panel, Panel::None);
+        assert_eq!(session.current_route().page, Page::Run);
 
         let part = session.beat_view().map(|beat| beat.place);
         session.handle(Input::ShowLessonIdea);
         assert_eq!(idea(&session), Some(("transactions", false)));
         session.handle(PanelMessage::Close);
         assert_eq!(session.beat_view().map(|beat| beat.place), part);
-        session.handle(PanelMessage::Show(Panel::Learn));
+        session.handle(Input::ShowPage(Page::Practice));
         assert_eq!(idea(&session), None, "Practice opens with its lists");
     }
 }

@@ -1,5 +1,6 @@
 //! Reads the parts of an address as messages: its fragment, and the part of the app that `?open=` names.
 
+use super::route::Page;
 use super::{
     ChallengeMessage, DrawMessage, Input, LabMessage, LessonMessage, OpenMessage, Panel, PanelMessage, QuestionMessage,
     RunMessage, WriteMessage,
@@ -64,13 +65,19 @@ pub fn part_address(name: &str, algorithm: &str) -> Option<String> {
 /// The message that shows a part without leaving the app.
 pub fn part_message(name: &str) -> Result<Input, &'static str> {
     Ok(match name {
-        "explore" | "scenarios" => PanelMessage::Show(Panel::Explore).into(),
+        "explore" | "scenarios" => Input::ShowPage(Page::Scenarios),
         "search" => PanelMessage::Show(Panel::Search).into(),
-        "learn" => PanelMessage::Show(Panel::Learn).into(),
-        "open" => PanelMessage::Show(Panel::Open).into(),
+        "learn" => Input::ShowPage(Page::Practice),
+        "open" => Input::ShowPage(Page::Create),
         "about" => PanelMessage::Show(Panel::Card).into(),
         "draw" => DrawMessage::Show.into(),
         "break" => PanelMessage::Say(HOW_TO_BREAK.to_owned()).into(),
         _ => return Err("unknown part; expected one of: explore, scenarios, search, learn, open, about, draw, break"),
     })
+}
+
+/// The value and the fragment of `?NAME=VALUE#FRAGMENT`. The fragment keeps its `#`.
+pub fn split_address(address: &str) -> (&str, &str) {
+    let (query, fragment) = address.split_at(address.find('#').unwrap_or(address.len()));
+    (query.split(['=', '&']).nth(1).unwrap_or_default(), fragment)
 }

@@ -2,13 +2,16 @@
 //!
 //! The table is exhaustive, so a new message doesn't compile until it has a row.
 
+use crate::charts::viewer::ChartMessage;
 use crate::question::GivenAnswer;
 use crate::scene::input::scene_input::Selection;
 use crate::session::message::{
-    ActMessage, AssignmentMessage, CheckMessage, DiagramMessage, DrawMessage, ExploreMessage, Input, LessonMessage,
-    OpenMessage, PanelMessage, PlayMessage, PlaybackMessage, PresentMessage, ProblemMessage, QuestionMessage,
-    RunMessage, SelectionMessage, SpeakerMessage, SweepMessage, ViewMessage, WorkMessage, WriteMessage,
+    ActMessage, AssignmentMessage, ChartsMessage, CheckMessage, DiagramMessage, DrawMessage, ExploreMessage, Input,
+    LessonMessage, OpenMessage, PanelMessage, PlayMessage, PlaybackMessage, PresentMessage, ProblemMessage,
+    QuestionMessage, RunMessage, SelectionMessage, SideBySideMessage, SpeakerMessage, SweepMessage, ViewMessage,
+    WorkMessage, WriteMessage,
 };
+use crate::side_by_side::viewer::ViewerMessage;
 
 /// The row of most messages, from which the others differ.
 const TOOL: Handling = Handling {
@@ -23,6 +26,7 @@ const TOOL: Handling = Handling {
     edits_program: false,
     keeps_notice: false,
     keeps_tooltip: false,
+    keeps_page: false,
 };
 const FULL_PAGE: Handling = Handling { is_ignored_when_embedded: true, ..TOOL };
 const SEARCH: Handling = Handling { keeps_tooltip: true, ..TOOL };
@@ -55,6 +59,8 @@ pub struct Handling {
     pub keeps_notice: bool,
     /// The mark under the pointer stays where it is.
     pub keeps_tooltip: bool,
+    /// It only changes the charts or the comparison in place, so their address can wait.
+    pub keeps_page: bool,
 }
 
 impl Input {
@@ -68,9 +74,21 @@ impl Input {
                 Handling { keeps_notice: true, changes_address: false, ..FULL_PAGE }
             }
             Input::Work(_) | Input::Speaker(_) | Input::Scenario(_) | Input::PlayOnTo(_) => FULL_PAGE,
-            Input::SideBySide(_) | Input::Charts(_) | Input::Editor(_) => {
-                Handling { changes_address: false, ..FULL_PAGE }
+            Input::Editor(_) => Handling { changes_address: false, ..FULL_PAGE },
+            Input::ShowPage(_)
+            | Input::Charts(ChartsMessage::Show(_))
+            | Input::SideBySide(SideBySideMessage::CompareWith) => FULL_PAGE,
+            Input::Charts(ChartsMessage::Chart(ChartMessage::Tick(_)))
+            | Input::SideBySide(SideBySideMessage::Viewer(ViewerMessage::Tick)) => {
+                Handling { keeps_notice: true, keeps_page: true, ..TOOL }
             }
+            Input::Charts(ChartsMessage::Chart(message)) => {
+                let changes_view =
+                    matches!(message, ChartMessage::Show(_) | ChartMessage::Compare(_) | ChartMessage::OpenPoint);
+                Handling { keeps_page: !changes_view, ..TOOL }
+            }
+            Input::SideBySide(SideBySideMessage::Viewer(_)) => Handling { keeps_page: true, ..TOOL },
+            Input::Charts(_) | Input::SideBySide(_) => TOOL,
             Input::Assignment(AssignmentMessage::News(_)) => {
                 Handling { keeps_notice: true, changes_address: false, ..SEARCH }
             }

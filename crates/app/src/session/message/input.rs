@@ -86,7 +86,7 @@ pub enum Input {
     /// Searches again with the greatest limit of states.
     KeepSearching,
     Scenario(ScenarioMessage),
-    SideBySide(SideBySideCommand),
+    SideBySide(SideBySideMessage),
     /// Opens the drawer with this tool.
     Tool(Tool),
     /// Opens a tool with this in it, on the run that is on screen or else on an example.
@@ -102,7 +102,7 @@ pub enum Input {
     FileArrived,
     /// The files that describe the guides and the comparisons have been fetched.
     GuidesArrived(Box<GuideFiles>),
-    Charts(ChartsCommand),
+    Charts(ChartsMessage),
     Editor(EditorCommand),
     /// Shows the idea that the open lesson started with.
     ShowLessonIdea,
@@ -110,6 +110,8 @@ pub enum Input {
     FirstProgram(usize),
     /// Shows a page in place of the run, which stays as it is but pauses.
     Go(route::Route),
+    /// Like `Go`, but the page is about the algorithm of the run, and an embedded page ignores it.
+    ShowPage(route::Page),
 }
 
 /// Lets the message of a feature stand wherever an [`Input`] is wanted.
@@ -153,4 +155,6 @@ input_from! {
     Draw(DrawMessage),
     Read(ReadMessage),
     Write(WriteMessage),
+    Charts(ChartsMessage),
+    SideBySide(SideBySideMessage),
 }

@@ -39,7 +39,7 @@ pub use analysis::{
 };
 pub use assignment::{AssignmentMessage, LinkFor, Pane, StageNews, StageTask};
 pub use challenge::ChallengeMessage;
-pub use charts::ChartsCommand;
+pub use charts::ChartsMessage;
 pub(super) use continuation::{
     ChallengeContinuation, Continuation, LectureContinuation, LessonContinuation, WriteContinuation,
 };
@@ -61,7 +61,7 @@ pub use run::{BranchMessage, OpenMessage, PlaybackMessage, RunMessage, SetupMess
 pub use scenario::ScenarioMessage;
 pub use setup::{ExportField, FieldId, LinkField, NewEntryForm, ScriptMessage};
 pub use sheet::SheetMessage;
-pub use side_by_side::SideBySideCommand;
+pub use side_by_side::SideBySideMessage;
 pub use view::{
     ArenaMessage, DiagramMessage, KeymapMessage, LaneMessage, LensMessage, Panel, PanelMessage, Picture, PinMessage,
     ViewMessage,

@@ -1,6 +1,5 @@
 //! The pages of the app, their addresses, and the four places that every header links to.
 
-use super::Panel;
 use crate::explore::chapters;
 
 /// The links of the header: each place's name, and its address from the top of the site.
@@ -53,9 +52,13 @@ pub enum Page {
     StudentId,
     Create,
     Draw,
+    /// The measures of a run, of two runs, or of a sweep.
+    Charts,
+    /// Two runs side by side, or the list of the built-in comparisons.
+    Comparison,
 }
 
-/// The pages that `?page=` can name. The address of any other page is a fragment.
+/// The pages that `?page=` can name. The address of any other page holds what that page shows.
 const NAMED_PAGES: [(&str, Page); 11] = [
     ("scenarios", Page::Scenarios),
     ("code", Page::Code),
@@ -74,24 +77,26 @@ const NAMED_PAGES: [(&str, Page); 11] = [
 const OPENED_PAGES: [(&str, Page); 3] = [("learn", Page::Practice), ("open", Page::Create), ("draw", Page::Draw)];
 
 impl Page {
-    /// The released panel that is open while this page is shown.
-    pub fn panel(self) -> Panel {
-        match self {
-            Page::Run | Page::Home | Page::Problem | Page::TitleSlide => Panel::None,
-            Page::Practice | Page::Idea | Page::Summary | Page::Teach | Page::Lecture | Page::Grades => Panel::Learn,
-            Page::Scenarios | Page::Code => Panel::Explore,
-            Page::Sheet | Page::StudentId => Panel::Learn,
-            Page::Assignment => Panel::Learn,
-            Page::Lab => Panel::Lab,
-            Page::Create => Panel::Open,
-            Page::Draw => Panel::Draw,
-        }
+    /// Whether Escape closes it, which brings the run back. A presenter's keys don't work on such a page.
+    pub fn lies_over_run(self) -> bool {
+        !matches!(self, Page::Run | Page::Home | Page::Problem | Page::TitleSlide) && !self.has_own_runs()
+    }
+
+    /// Whether it plays runs other than the session's, which its address holds.
+    pub fn has_own_runs(self) -> bool {
+        matches!(self, Page::Charts | Page::Comparison)
+    }
+
+    /// Whether it needs the files of the lessons and the lectures.
+    pub fn needs_lessons(self) -> bool {
+        use Page::*;
+        matches!(self, Practice | Idea | Summary | Assignment | Teach | Lecture | Grades | Sheet | StudentId)
     }
 
     /// The name of the place that it belongs to. A run can belong to any of them.
     pub fn place(self) -> Option<&'static str> {
         match self {
-            Page::Run | Page::Home => None,
+            Page::Run | Page::Home | Page::Charts | Page::Comparison => None,
             Page::Scenarios | Page::Code => Some("Algorithms"),
             Page::Practice | Page::Idea | Page::Problem | Page::Summary | Page::Lab | Page::Assignment => {
                 Some("Practice")

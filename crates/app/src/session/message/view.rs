@@ -123,8 +123,6 @@ pub enum PanelMessage {
 pub enum Panel {
     #[default]
     None,
-    /// Runs by chapter, and one search over everything.
-    Explore,
     /// The search, which lies over any page.
     Search,
     /// Every fork, with what can be done with it.
@@ -152,14 +150,8 @@ pub enum Panel {
     Check,
     /// Checks the history of client operations.
     History,
-    /// Guided lessons.
-    Learn,
-    /// A run that the person draws.
-    Draw,
-    /// Files with a recorded run.
-    Open,
-    /// The laboratory that is open.
-    Lab,
+    /// The form that makes a side-by-side comparison, or adds a fault to one.
+    SideBySide,
 }
 
 impl Panel {

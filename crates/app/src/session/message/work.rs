@@ -17,6 +17,11 @@ pub enum WorkMessage {
     /// The page is about to close with this text in the editor.
     SaveUnsubmitted(String),
     Export,
+    /// Copies the link with this query and fragment, and shows the notice.
+    CopyLink {
+        address: String,
+        notice: &'static str,
+    },
     /// Asks the user for a backup file.
     ChooseBackup,
     /// Adds the work in the text of a backup file.

@@ -1,5 +1,6 @@
 //! Opening a run that a program has recorded: what was understood of its files, before they are opened.
 
+use crate::session::message::route::Page;
 use orrery_core::internal::{FieldChoices, RecordInput, lab_of};
 
 use crate::document::{DocumentError, Exercise, OpenedDocument, UNTITLED, open_inputs, open_native, open_native_input};
@@ -110,7 +111,7 @@ impl ReadingPanel {
 
     pub(in crate::session) fn update(&mut self, message: ReadMessage) -> Response {
         match message {
-            ReadMessage::Show => return Response::with_changes([SessionChange::ShowPanel(Panel::Open)]),
+            ReadMessage::Show => return Response::with_changes([SessionChange::ShowPage(Page::Create)]),
             ReadMessage::Files(files) => {
                 if let [(name, text)] = files.as_slice()
                     && let Some(response) = open_without_preview(name, text)
@@ -124,7 +125,7 @@ impl ReadingPanel {
                 if recorded.is_some_and(|recorded| lab_of(&recorded.0).is_some()) {
                     return self.update(ReadMessage::Open);
                 }
-                return Response::with_changes([SessionChange::SetPanel(Panel::Open)]);
+                return Response::with_changes([SessionChange::SetPage(Page::Create)]);
             }
             ReadMessage::Field(index, name) => {
                 self.names.set(index, name.clone());
@@ -143,7 +144,7 @@ impl ReadingPanel {
                 if let Some(parsed) = self.parsed.take() {
                     *self = ReadingPanel::default();
                     return Response::with_changes([
-                        SessionChange::SetPanel(Panel::None),
+                        SessionChange::SetPage(Page::Run),
                         SessionChange::BeginDocument(Box::new(parsed)),
                     ]);
                 }
@@ -212,7 +213,7 @@ fn is_only_a_link(text: &str) -> bool {
 
 /// Opens a text at once if it isn't a run, because then there is nothing to preview.
 fn open_without_preview(name: &str, text: &str) -> Option<Response> {
-    let close_panel = || Response::with_changes([SessionChange::SetPanel(Panel::None)]);
+    let close_panel = || Response::with_changes([SessionChange::SetPage(Page::Run)]);
     match TextKind::of(text) {
         TextKind::Backup => Some(Response::send(WorkMessage::Import(text.to_owned()))),
         // An error in the first line hides that a text is a program, but the name of its file still shows it.

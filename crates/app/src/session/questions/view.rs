@@ -99,6 +99,11 @@ pub fn question_progress(shown: &Shown) -> (usize, usize) {
 }
 
 impl Shown {
+    /// Whether a question has yet to reveal its answer.
+    pub(in crate::session) fn has_unanswered_question(&self) -> bool {
+        self.question_view().is_some_and(|question| question.phase != Phase::Told)
+    }
+
     /// The question that is asked in the shown run.
     pub fn question_view(&self) -> Option<QuestionView> {
         let active = self.questions.active.as_ref()?;

@@ -10,6 +10,8 @@ pub enum PageAddress {
     Fragment(String),
     /// The name of the page, and of the saved item that it shows.
     Query(String),
+    /// A query and a fragment that together hold what the page shows.
+    Whole(String),
 }
 
 impl Session {
@@ -26,6 +28,8 @@ impl Session {
             Page::Sheet => query(workspace.learning.sheet_id.clone()),
             Page::Summary => query(workspace.learning.finished_lesson.as_ref().map(|(id, _)| id.clone())),
             Page::Lecture => query(workspace.lectures.selected_name()),
+            Page::Charts => Some(PageAddress::Whole(workspace.charts.address())),
+            Page::Comparison => Some(PageAddress::Whole(workspace.side_by_side.address())),
             Page::Lab => Some(PageAddress::Fragment(workspace.labs.link.clone())),
             Page::StudentId => Some(PageAddress::Fragment(workspace.learning.awaiting_id.as_ref()?.link.clone())),
             Page::Assignment => Some(PageAddress::Fragment(workspace.assignments.open.as_ref()?.address.clone())),
@@ -45,6 +49,8 @@ impl Session {
             Page::Summary => features.learning.reopen_summary(item, stage),
             Page::Lecture => features.lectures.select_by_name(item),
             Page::Sheet => features.learning.reopen_sheet(item),
+            Page::Charts => features.charts.open_address(item),
+            Page::Comparison => features.side_by_side.open_address(item),
             Page::Grades => {
                 let response = features.learning.reopen_grades(item);
                 self.respond(response);

@@ -56,7 +56,9 @@ impl Session {
             LinkFor::Teacher => work.to_link(&learning.learner_name, learning.submission_id()),
         };
         match link {
-            Ok(fragment) => self.workspace.work.file_request = Some(FileRequest::CopyLink(fragment)),
+            Ok(address) => {
+                self.workspace.work.file_request = Some(FileRequest::CopyLink { address, notice: "Copied." })
+            }
             Err(_) => self
                 .stage()
                 .refuse("This code is too long to fit in a link. Download it and send the file instead.".to_owned()),

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::lesson::{CHALLENGES_FILE_ID, leak_goal_texts};
-use crate::session::message::{AssignmentMessage, ChallengeMessage, Input, OpenMessage, Panel, RunMessage};
+use crate::session::message::{AssignmentMessage, ChallengeMessage, Input, OpenMessage, RunMessage};
 use crate::session::opening::kind::TextKind;
 use crate::session::opening::replay::{begin_reading_document, finish_replay, replay_slice, stop_opening};
 use crate::session::response::Response;
@@ -102,8 +102,8 @@ impl Session {
             self.route(Input::FileArrived);
         }
         if !had_failed && self.has_load_failed() {
-            // A panel would cover the message about the failure.
-            self.view.panel = Panel::None;
+            // A panel or another page would cover the message about the failure.
+            self.uncover_run();
         }
     }
 }

@@ -4,6 +4,7 @@
 
 pub(in crate::session) mod addresses;
 mod assignments;
+mod charts;
 mod editor;
 pub(in crate::session) mod figure;
 mod files;
@@ -15,6 +16,8 @@ pub(in crate::session) mod rehearsal;
 mod respond;
 mod route;
 mod sights;
+#[cfg(test)]
+mod page_tests;
 #[cfg(test)]
 mod solution_tests;
 #[cfg(test)]

@@ -1,12 +1,10 @@
 //! Which page the user is on, and whether they have opened a run.
-//!
-//! Released messages and the features open panels instead of pages, so the route catches up after each message.
 
 use crate::question::QuestionRef;
 use crate::session::message::route::{Page, Route};
 use crate::session::message::{DrawMessage, Input, Panel, QuestionMessage};
 use crate::session::run_page::drawer::show_panel;
-use crate::session::session::Session;
+use crate::session::session::{Navigation, Session, Workspace};
 
 fn opening_question() -> QuestionMessage {
     let (algorithm, scenario) = (Some("two-phase-commit".to_owned()), "both-voted-yes".to_owned());
@@ -18,10 +16,19 @@ impl Session {
         self.navigation.route.clone()
     }
 
-    /// Whether this dialog lies over the current page. Every other panel is a page itself, or belongs to the run.
-    fn keeps_page(&self, panel: Panel) -> bool {
-        matches!(panel, Panel::Search | Panel::Keys | Panel::Exercise)
-            || (panel, self.navigation.route.page) == (Panel::Share, Page::Draw)
+    /// Counts the charts and comparisons that were shown. Each gets an entry in the browser's history.
+    pub fn page_visits(&self) -> u32 {
+        self.navigation.visits
+    }
+
+    /// Whether closing the charts or the comparison should lead to the run, because the user came from there.
+    pub fn closes_to_run(&self) -> bool {
+        self.navigation.is_over_run && self.has_opened_run()
+    }
+
+    /// Whether the charts have opened by themselves, in place of a scenario that is meant to be seen that way.
+    pub fn charts_replace_run(&self) -> bool {
+        self.navigation.charts_replace_run
     }
 
     pub fn has_opened_run(&self) -> bool {
@@ -41,21 +48,22 @@ impl Session {
     /// Makes the current run the user's own, which ends the home page.
     pub fn adopt_run(&mut self) {
         self.navigation.is_run_unopened = false;
-        self.follow_with_route();
+        self.settle_page();
     }
 
     pub(super) fn go_home(&mut self) {
-        self.route(opening_question().into());
-        self.navigation.run_serial = self.run.opened;
+        self.show_page(Page::Home);
         self.disown_run();
-        (self.view.panel, self.navigation.route) = (Panel::None, Page::Home.into());
     }
 
+    /// Goes to a page as its address names it.
     pub(in crate::session) fn go_to(&mut self, mut route: Route) {
         self.workspace.learning.idea = None;
         // The network may be back, so the lists get another chance to load.
         self.waiting.failed_lesson_files.clear();
         self.workspace.lectures.has_load_failed = false;
+
+        let was_over_run = self.navigation.is_over_run && self.navigation.route.page == route.page;
         if let Some(item) = route.item.take() {
             self.reopen_item(route.page, &item);
         }
@@ -64,71 +72,107 @@ impl Session {
             // Its address doesn't say which lecture it was.
             Page::TitleSlide => return self.go_to(Page::Teach.into()),
             Page::Draw if self.workspace.drawing.text.is_empty() => self.route(DrawMessage::Show.into()),
-            page => self.open_panel(page.panel()),
+            page => self.show_page(page),
         }
         if route.page == Page::Grades {
             self.check_class();
         }
+        self.navigation.is_over_run = was_over_run;
         self.navigation.is_run_unopened &= route.page != Page::Run;
         self.navigation.route = route;
     }
 
+    /// Shows a page and pauses the run.
+    pub(in crate::session) fn show_page(&mut self, page: Page) {
+        self.set_page(page);
+        self.playback.playing = false;
+    }
+
+    /// Shows a page without any panel over it.
+    pub(in crate::session) fn set_page(&mut self, page: Page) {
+        self.follow_opened_run();
+        let plan = self.recording().plan();
+        let has_algorithm = page == Page::Scenarios && plan.program.is_none() && plan.recorded.is_none();
+        let algorithm = has_algorithm.then(|| self.card().id.to_owned());
+
+        let navigation = &mut self.navigation;
+        if !navigation.route.page.has_own_runs() {
+            navigation.is_over_run = navigation.route.page == Page::Run;
+        }
+        navigation.visits += u32::from(page.has_own_runs());
+        navigation.charts_replace_run = false;
+        navigation.route = Route { page, algorithm, item: None };
+        self.view.panel = Panel::None;
+    }
+
+    /// Shows the run for a feature that needs it. The home page stays until there is something to see.
+    pub(in crate::session) fn uncover_run(&mut self) {
+        match self.navigation.route.page {
+            Page::Home => self.view.panel = Panel::None,
+            _ => self.set_page(Page::Run),
+        }
+    }
+
     /// Opens a run for the current page to show, without going to the run's own page.
     pub(super) fn keeping_page(&mut self, open_run: impl FnOnce(&mut Session)) {
-        let (panel, route) = (self.view.panel, self.current_route());
+        let panel = self.view.panel;
+        let navigation = self.navigation.clone();
         open_run(self);
-        (self.view.panel, self.navigation.route, self.navigation.run_serial) = (panel, route, self.run.opened);
+        self.view.panel = panel;
+        self.navigation = Navigation { run_serial: self.run.opened, ..navigation };
+    }
+
+    /// Goes to the run unless this panel can lie over the current page.
+    pub(super) fn make_room_for(&mut self, panel: Panel) {
+        let fits = match panel {
+            Panel::Search | Panel::Keys | Panel::Exercise | Panel::SideBySide => true,
+            Panel::Share => self.navigation.route.page == Page::Draw,
+            _ => false,
+        };
+        if !fits {
+            self.set_page(Page::Run);
+        }
     }
 
     pub(super) fn open_panel(&mut self, panel: Panel) {
-        if !self.keeps_page(panel) {
-            self.navigation.route = Route::default();
-        }
+        self.make_room_for(panel);
         show_panel(&mut self.stage(), panel);
+        self.reset_search();
+    }
+
+    /// Empties the search, and tells it which algorithm the user is looking at.
+    pub(in crate::session) fn reset_search(&mut self) {
         let of_run = || self.has_opened_run().then(|| self.run.entry.card.id.to_owned());
         self.workspace.explore.algorithm = self.current_route().algorithm.or_else(of_run);
         self.workspace.explore.open();
     }
 
-    /// The panel that is left when the open one closes.
-    pub(super) fn panel_underneath(&self) -> Panel {
-        if self.keeps_page(self.view.panel) { self.navigation.route.page.panel() } else { Panel::None }
+    /// Shows a run that has just been opened.
+    pub(super) fn follow_opened_run(&mut self) {
+        if self.navigation.run_serial != self.run.opened {
+            let visits = self.navigation.visits;
+            self.navigation = Navigation { run_serial: self.run.opened, visits, ..Navigation::default() };
+        }
     }
 
-    /// Brings the route in step with a message that has been applied.
-    pub(super) fn follow_with_route(&mut self) {
-        if self.navigation.run_serial != self.run.opened {
-            (self.navigation.run_serial, self.navigation.is_run_unopened) = (self.run.opened, false);
-        } else if self.keeps_page(self.view.panel) {
-            return;
-        }
-        let (learning, lectures) = (&self.workspace.learning, &self.workspace.lectures);
+    /// Leaves a page that has nothing to show any more, and lets a title slide or a problem stand in for the run.
+    pub(super) fn settle_page(&mut self) {
+        self.follow_opened_run();
+        let Workspace { learning, lectures, .. } = &self.workspace;
         let has_nothing_to_show = !self.has_opened_run() && self.view.presenting.is_none();
-        let page = match (self.view.panel, self.navigation.route.page) {
-            (Panel::None, _) if lectures.open.as_ref().is_some_and(|open| open.step_number == 0) => Page::TitleSlide,
-            (Panel::None, Page::TitleSlide) if has_nothing_to_show => {
-                return self.route(Input::Go(Page::Teach.into()));
-            }
-            (Panel::None, Page::Home) if has_nothing_to_show => return,
-            (Panel::None, _) if learning.is_at_problem(self) => Page::Problem,
-            (Panel::None, _) => Page::Run,
-            (Panel::Learn, _) if learning.has_idea() => Page::Idea,
-            // These pages have nothing to show, for example because it was deleted.
-            (Panel::Learn, Page::Idea) => Page::Practice,
-            (Panel::Learn, Page::Summary) if learning.finished_lesson.is_none() => Page::Practice,
-            (Panel::Learn, Page::Lecture) if lectures.selected.is_none() => Page::Teach,
-            (Panel::Learn, Page::Grades) if learning.submissions.rows.is_empty() => Page::Teach,
-            (panel, page) if page.panel() == panel => return,
-            (Panel::Explore, _) => Page::Scenarios,
-            (Panel::Learn, _) => Page::Practice,
-            (Panel::Open, _) => Page::Create,
-            (Panel::Draw, _) => Page::Draw,
-            (Panel::Lab, _) => Page::Lab,
+        let is_at_title = lectures.open.as_ref().is_some_and(|open| open.step_number == 0);
+        let page = match self.navigation.route.page {
+            Page::Idea if !learning.has_idea() => Page::Practice,
+            Page::Summary if learning.finished_lesson.is_none() => Page::Practice,
+            Page::Lecture if lectures.selected.is_none() => Page::Teach,
+            Page::Grades if learning.submissions.rows.is_empty() => Page::Teach,
+            page if page.lies_over_run() || page.has_own_runs() => return,
+            _ if is_at_title => Page::TitleSlide,
+            Page::TitleSlide if has_nothing_to_show => return self.route(Input::Go(Page::Teach.into())),
+            Page::Home if has_nothing_to_show => return,
             _ if learning.is_at_problem(self) => Page::Problem,
             _ => Page::Run,
         };
-        let plan = self.recording().plan();
-        let has_algorithm = page == Page::Scenarios && plan.program.is_none() && plan.recorded.is_none();
-        self.navigation.route = Route { page, algorithm: has_algorithm.then(|| self.card().id.to_owned()), item: None };
+        self.navigation.route = page.into();
     }
 }

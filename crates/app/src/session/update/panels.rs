@@ -3,6 +3,7 @@
 use crate::scene::input::scene_input::Selection;
 use crate::session::interfere::fault_form::close_fault_form;
 use crate::session::interfere::split::end_split;
+use crate::session::message::route::Page;
 use crate::session::message::{Input, Panel, PanelMessage, SpeakerMessage};
 use crate::session::opening::replay::stop_opening;
 use crate::session::session::Session;
@@ -19,13 +20,14 @@ impl Session {
 
     /// Closes or ends what lies uppermost, one thing at a time; where there is nothing, the selection is cleared.
     pub(in crate::session) fn close_topmost(&mut self) {
-        let underneath = self.panel_underneath();
+        let page = self.navigation.route.page;
         let (stage, features) = &mut self.parts();
         if stop_opening(stage) {
             return;
         }
         // A program that browses the shelves first goes back a page.
-        if stage.view.panel == Panel::Explore && features.explore.go_back() {
+        if matches!(page, Page::Scenarios | Page::Code) && stage.view.panel == Panel::None && features.explore.go_back()
+        {
             return;
         }
         let is_inspected =
@@ -34,9 +36,11 @@ impl Session {
         if stage.view.panel == Panel::Interfere {
             close_fault_form(stage);
         } else if stage.view.panel != Panel::None {
-            stage.view.panel = underneath;
+            stage.view.panel = Panel::None;
             stage.view.keymap.awaits = None;
             features.explore.open();
+        } else if page.lies_over_run() || page.has_own_runs() {
+            self.set_page(Page::Run);
         } else if stage.selection.split.open || stage.drawer.is_some() && !stage.selection.group.is_empty() {
             end_split(stage);
         } else if stage.view.looks.moving {

@@ -5,6 +5,7 @@ use crate::scene::input::timestamps::TimestampKind;
 use crate::session::Phase;
 use crate::session::events::cut::cut_at;
 use crate::session::interfere::act::act;
+use crate::session::message::route::Page;
 use crate::session::message::{Continuation, Panel, PresentMessage};
 use crate::session::opening::replay::{begin_document, open_document_text};
 use crate::session::questions::asked::{ask_question, open_question, play_on_without_answer, refresh_question};
@@ -23,6 +24,7 @@ impl Session {
         for effect in response.effects {
             match effect {
                 Effect::Change(change) => {
+                    self.change_page(&change);
                     apply_change(&mut self.stage(), change);
                     self.pass_on_run_changes();
                 }
@@ -34,6 +36,17 @@ impl Session {
                 }
                 Effect::Send(input) => self.route(input),
             }
+        }
+    }
+
+    /// Goes to the page on which a change is seen.
+    fn change_page(&mut self, change: &SessionChange) {
+        match *change {
+            SessionChange::SetPage(Page::Run) | SessionChange::OpenDocument(_) => self.uncover_run(),
+            SessionChange::SetPage(page) => self.set_page(page),
+            SessionChange::ShowPage(page) => self.show_page(page),
+            SessionChange::SetPanel(panel) | SessionChange::ShowPanel(panel) => self.make_room_for(panel),
+            _ => {}
         }
     }
 }
@@ -62,6 +75,7 @@ fn apply_change(stage: &mut Stage<'_>, change: SessionChange) {
             stage.view.panel = panel;
             stage.playback.playing &= panel == Panel::None;
         }
+        SessionChange::ShowPage(_) | SessionChange::SetPage(_) => {}
         SessionChange::Seek(event) => stage.seek_or_notify_end(event),
         SessionChange::ShowCauses => {
             stage.selection.selection = Selection::Event(stage.playback.event);
@@ -72,7 +86,6 @@ fn apply_change(stage: &mut Stage<'_>, change: SessionChange) {
         SessionChange::OpenDocument(text) => {
             open_document_text(stage, &text);
             stage.record_ahead();
-            stage.view.panel = Panel::None;
         }
         SessionChange::SetTimestamps(stamp, counting) => {
             if stage.run.opening.is_none() && stage.recording().plan().recorded.is_some() {

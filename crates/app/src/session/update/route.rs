@@ -48,6 +48,7 @@ impl Session {
 
     /// Tells the features what has happened to the run, which can't tell them itself.
     pub(in crate::session) fn pass_on_run_changes(&mut self) {
+        self.follow_opened_run();
         let (stage, features) = &mut self.parts();
         if std::mem::take(&mut stage.run_changes.has_other_algorithm) {
             // The checker's settings are specific to an algorithm.

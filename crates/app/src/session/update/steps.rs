@@ -60,13 +60,13 @@ impl Session {
         Some(interpret_as_answer(self, input))
     }
 
-    /// Lets the question, the features, and the route catch up with what the input has done.
+    /// Lets the question, the features, and the page catch up with what the input has done.
     fn follow_input(&mut self, input: &Input) {
         refresh_question(&mut self.stage(), input);
         record_to_outcome(&mut self.stage());
         tools::after_message(self, input);
         record_seen(&mut self.stage());
-        self.follow_with_route();
+        self.settle_page();
     }
 
     /// Says what has changed, without revealing more than is visible.

@@ -7,7 +7,7 @@ use orrery_core::internal::listed;
 use crate::history::counted;
 use crate::session::DrawingPanel;
 use crate::session::message::route::{Page, Route};
-use crate::session::message::{AssignmentMessage, Input, ItemKind, Panel, RunMessage, WorkMessage};
+use crate::session::message::{AssignmentMessage, Input, ItemKind, RunMessage, WorkMessage};
 use crate::session::response::{Response, SessionChange};
 use crate::session::session::Session;
 use crate::session::update::kinds::KINDS;
@@ -38,7 +38,7 @@ pub(in crate::session) fn update_work(session: &mut Session, message: WorkMessag
                 // A fresh panel has no undo history, which would lead into the previous drawing.
                 *features.drawing = DrawingPanel::default();
                 features.drawing.restore(saved);
-                return SessionChange::ShowPanel(Panel::Draw).into();
+                return SessionChange::ShowPage(Page::Draw).into();
             }
         }
         WorkMessage::UndoDelete(ItemKind::Program) => _ = features.writing.undo_delete(),

@@ -1,6 +1,7 @@
 //! What the user can do with their saved work: open it, delete it, and download it.
 
-use crate::session::message::{ItemKind, Panel, ReadMessage, WorkMessage, WriteMessage};
+use crate::session::message::route::Page;
+use crate::session::message::{ItemKind, ReadMessage, WorkMessage, WriteMessage};
 use crate::session::response::{Response, SessionChange};
 use crate::session::shown::Shown;
 use crate::session::work::autosave::SavedWork;
@@ -16,7 +17,7 @@ pub enum FileRequest {
     Program { name: String, text: String },
     Backup { name: &'static str, text: String },
     ChooseBackup,
-    CopyLink(String),
+    CopyLink { address: String, notice: &'static str },
 }
 
 impl SavedWork {
@@ -28,7 +29,10 @@ impl SavedWork {
     ) -> Response {
         match message {
             WorkMessage::Show => {
-                return Response::send(ReadMessage::Clear).and(SessionChange::ShowPanel(Panel::Open));
+                return Response::send(ReadMessage::Clear).and(SessionChange::ShowPage(Page::Create));
+            }
+            WorkMessage::CopyLink { address, notice } => {
+                self.file_request = Some(FileRequest::CopyLink { address, notice })
             }
             WorkMessage::Open(ItemKind::Program, index) => return Response::send(WriteMessage::OpenSaved(index)),
             WorkMessage::Open(ItemKind::Question, index) => return self.questions.continue_question(index, shown),

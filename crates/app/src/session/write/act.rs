@@ -1,5 +1,6 @@
 //! What the person does on the page *Write*: typing, choosing a program, looking at a line, going back.
 
+use crate::session::message::route::Page;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -10,7 +11,7 @@ use crate::program::{MAX_SOURCE_BYTES, ProgramError, is_program};
 use crate::session::analysis::check_panel::CheckPanel;
 use crate::session::lesson::learning::Learning;
 use crate::session::message::{
-    BranchMessage, CausalityMessage, FieldId, Input, LessonMessage, LinkField, Panel, PlaybackMessage, RunMessage,
+    BranchMessage, CausalityMessage, FieldId, Input, LessonMessage, LinkField, PlaybackMessage, RunMessage,
     WriteContinuation, WriteMessage,
 };
 use crate::session::response::{PlaybackChange, Response, SessionChange, ViewChange};
@@ -85,7 +86,7 @@ impl WritingPanel {
     pub(in crate::session) fn update(&mut self, message: WriteMessage, shown: &Shown, learning: &Learning) -> Response {
         match message {
             WriteMessage::Show => {
-                return Response::of(SessionChange::SetPanel(Panel::None))
+                return Response::of(SessionChange::SetPage(Page::Run))
                     .and(leave_lesson(learning))
                     .and(WriteContinuation::EnsureProgram)
                     .and(SessionChange::ShowRunAlone);
@@ -315,13 +316,13 @@ impl WritingPanel {
 }
 
 fn show_editor() -> Response {
-    Response::with_changes([SessionChange::ShowRunAlone, SessionChange::SetPanel(Panel::None)])
+    Response::with_changes([SessionChange::ShowRunAlone, SessionChange::SetPage(Page::Run)])
 }
 
 /// Leaves the lesson if one is open.
 pub(super) fn leave_lesson(learning: &Learning) -> Response {
     // Leaving a problem leads to Practice, which must not cover the editor.
-    let leave = |_| Response::send(LessonMessage::Leave).and(SessionChange::SetPanel(Panel::None));
+    let leave = |_| Response::send(LessonMessage::Leave).and(SessionChange::SetPage(Page::Run));
     learning.open.as_ref().map(leave).into()
 }
 

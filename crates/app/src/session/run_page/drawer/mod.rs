@@ -131,7 +131,7 @@ pub(in crate::session) fn show_panel(stage: &mut Stage<'_>, panel: Panel) {
     stage.playback.playing &= is_tool;
 }
 
-/// The tool that has the contents of a released panel, or the button that leads to it.
+/// The tool that has the contents of a panel, or the button that leads to it.
 fn tool_of_panel(panel: Panel) -> Option<Tool> {
     match panel {
         Panel::Events => Some(Tool::Steps),

@@ -159,7 +159,7 @@ fn a_worksheet_names_its_clock_and_gives_each_event_the_name_that_its_verdicts_u
 #[test]
 fn sharing_stays_on_the_drawing() {
     let (mut tab, _) = student();
-    for (message, panel) in [(PanelMessage::Show(Panel::Share), Panel::Share), (PanelMessage::Close, Panel::Draw)] {
+    for (message, panel) in [(PanelMessage::Show(Panel::Share), Panel::Share), (PanelMessage::Close, Panel::None)] {
         tab.send(message);
         assert_eq!((tab.session.current_route().page, tab.session.view.panel), (Page::Draw, panel));
     }

@@ -1,5 +1,6 @@
 //! Lessons and lectures that are chosen as files, and blanks that are typed before a reload.
 
+use crate::session::message::route::Page;
 use std::rc::Rc;
 
 use super::{Storage, Tab};
@@ -7,7 +8,7 @@ use crate::lesson::practice::{ProblemKind, ProblemRef};
 use crate::lesson::{Exercise, Homework};
 use crate::session::message::WorkMessage;
 use crate::session::work::actions::FileRequest;
-use crate::session::{ExerciseView, LectureMessage, LessonMessage, Panel, ReadMessage};
+use crate::session::{ExerciseView, LectureMessage, LessonMessage, ReadMessage};
 
 fn choose(text: &str) -> Tab {
     let mut tab = Tab::open(&Rc::default());
@@ -23,7 +24,7 @@ fn a_lesson_or_homework_that_is_chosen_under_open_begins() {
     for text in [file.to_owned(), format!("\u{feff}{file}"), format!("https://example.org/{}\r\n", homework.link)] {
         let tab = choose(&text);
         assert!(tab.session.is_in_lesson(), "{}", tab.notice());
-        assert_eq!(tab.session.view.panel, Panel::None);
+        assert_eq!(tab.session.current_route().page, Page::Run);
     }
 }
 
@@ -42,7 +43,7 @@ fn a_lecture_that_is_chosen_under_open_is_added() {
 #[test]
 fn a_log_that_mentions_homework_is_still_previewed() {
     let tab = choose(r#"{"process": "A", "event": "opened https://example.org/#homework=x"}"#);
-    assert_eq!(tab.session.view.panel, Panel::Open);
+    assert_eq!(tab.session.current_route().page, Page::Create);
     assert!(tab.session.workspace.reading.preview.is_some());
 }
 

@@ -94,10 +94,12 @@ impl Tab {
     /// Reloads a page other than the run's, from the address that the browser would have.
     fn reload_page(&mut self) {
         let address = self.session.page_address().expect("the page has an address");
+        let page = self.session.current_route().page;
         *self = Tab::open(&self.storage);
         match address {
             PageAddress::Fragment(fragment) => self.send(open_message(fragment)),
             PageAddress::Query(query) => self.send(Input::Go(Route::read(&query).unwrap())),
+            PageAddress::Whole(address) => self.send(Input::Go(Route { item: Some(address), ..page.into() })),
         }
     }
 
