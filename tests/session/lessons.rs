@@ -196,6 +196,7 @@ pub(super) fn ways(lesson: &Lesson, place: usize, questions: &Questions) -> (Wor
         return (Work::Filled(right), vec![Work::Filled(wrong), Work::Filled(Vec::new())]);
     }
     match beat.exercise().expect("an exercise") {
+        Exercise::Problem(_) => panic!("{name}: a generated problem needs a row in SOLVED"),
         Exercise::Ask(_) | Exercise::Predict(..) => {
             let (_, question) = beat.question(questions).unwrap_or_else(|| panic!("{name}: there is no such question"));
             let is_right = |place: &usize| question.answers[*place].why.is_none();
@@ -479,7 +480,7 @@ fn what_comes_from_outside_is_refused_in_a_sentence() {
         ),
         (
             r#"{"id": "raft", "title": "t", "chapter": "c", "minutes": 1, "learns": [], "beats": [{}]}"#,
-            "part 1: expected either",
+            "part 1: expected “ask” or “problem” alone",
         ),
         (
             r#"{"id": "raft", "title": "t", "chapter": "c", "minutes": 1, "learns": [], "beats": [{"run": {"algorithm": "raf"},

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::blanks::Blanks;
-use super::problem_beat::WrittenBeat;
+use super::practice::ProblemRef;
 use super::setup::Setup;
 use super::task::Task;
 use crate::question::{Note, Question, QuestionRef};
@@ -56,16 +56,25 @@ impl Lesson {
 
 /// Step of a lesson: a run, and exactly one thing that is to be done with it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(try_from = "WrittenBeat", into = "WrittenBeat")]
+#[serde(deny_unknown_fields)]
 pub struct Beat {
-    /// Reference to a shipped question, which also determines the run, or to a generated problem.
+    /// Reference to a shipped question, which also determines the run.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ask: Option<QuestionRef>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub run: Option<Setup>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub predict: Option<Question>,
+    #[serde(rename = "do", default, skip_serializing_if = "Option::is_none")]
     pub task: Option<Task>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub fill: Option<Blanks>,
     /// Notes beside the events of a task or of blanks. A question has its own.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub notes: Vec<Note>,
+    /// A generated problem, which brings its own run and notes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub problem: Option<ProblemRef>,
 }
 
 /// Exercise of one step.
@@ -77,11 +86,15 @@ pub enum Exercise<'a> {
     Predict(&'a Setup, &'a Question),
     Do(&'a Setup, &'a Task),
     Fill(&'a Setup, &'a Blanks),
+    Problem(ProblemRef),
 }
 
 impl Beat {
     /// The exercise of this step; `None` if its fields give none, or several.
     pub fn exercise(&self) -> Option<Exercise<'_>> {
+        if let Some(name) = self.problem {
+            return (*self == Beat::of_problem(name)).then_some(Exercise::Problem(name));
+        }
         match (&self.ask, &self.run, &self.predict, &self.task, &self.fill) {
             (Some(reference), None, None, None, None) => Some(Exercise::Ask(reference)),
             (None, Some(run), Some(question), None, None) => Some(Exercise::Predict(run, question)),

@@ -46,9 +46,8 @@ impl Beat {
         check_count("notes", self.notes.len(), MAX_NOTES)?;
         self.notes.iter().try_for_each(|note| check_text("a note", &note.text, MAX_LABEL_CHARS))?;
         match self.exercise().ok_or(InvalidLesson::Exercise)? {
-            Exercise::Ask(_) if self.problem().is_some() => Ok(()),
             Exercise::Ask(reference) if reference.algorithm.is_none() => Err(InvalidLesson::NoAlgorithm),
-            Exercise::Ask(_) => Ok(()),
+            Exercise::Ask(_) | Exercise::Problem(_) => Ok(()),
             Exercise::Predict(run, question) => {
                 run.check()?;
                 question.check().map_err(|error| InvalidLesson::Question { problem: error.to_string() })

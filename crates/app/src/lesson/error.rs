@@ -31,7 +31,7 @@ pub enum InvalidLesson {
     /// A text or a list is invalid. They are checked like those of questions.
     #[error(transparent)]
     Part(#[from] InvalidQuestion),
-    #[error("expected either “ask” alone, or “run” with one of “predict”, “do”, or “fill”")]
+    #[error("expected “ask” or “problem” alone, or “run” with one of “predict”, “do”, or “fill”")]
     Exercise,
     #[error("ask: the question's algorithm is missing")]
     NoAlgorithm,

@@ -303,10 +303,7 @@ impl Gradebook {
             let lesson = homework.map(|homework| &homework.lesson).or_else(|| lessons.get(&hand_in.lesson));
             // A missing file must not make an answer count as wrong.
             let is_complete = |lesson: &&Lesson| {
-                lesson
-                    .beats
-                    .iter()
-                    .all(|beat| beat.ask.is_none() || beat.problem().is_some() || beat.question(questions).is_some())
+                lesson.beats.iter().all(|beat| beat.ask.is_none() || beat.question(questions).is_some())
             };
             row.state = match lesson.filter(is_complete) {
                 Some(lesson) => RowState::Graded(grade(hand_in, lesson, homework, questions, &mut known)),
@@ -349,7 +346,7 @@ fn grade(
             FirstTry { answer, mark, tries: tries.count }
         }));
         slips.dedup();
-        findings.push(Findings { problem_type: beat.problem().map(|problem| problem.kind.title.to_owned()), slips });
+        findings.push(Findings { problem_type: beat.problem.map(|problem| problem.kind.title.to_owned()), slips });
     }
     let right = beats.iter().filter(|beat| beat.mark == Grade::Right).count();
     let title = homework.map_or_else(|| lesson.title.clone(), Homework::label);

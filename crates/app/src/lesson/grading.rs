@@ -43,7 +43,7 @@ impl Beat {
                 Some((Setup { algorithm, scenario: Some(reference.scenario.clone()), ..Setup::default() }, question))
             }
             Exercise::Predict(run, question) => Some((run.clone(), question)),
-            Exercise::Do(..) | Exercise::Fill(..) => None,
+            Exercise::Do(..) | Exercise::Fill(..) | Exercise::Problem(_) => None,
         }
     }
 
@@ -61,10 +61,8 @@ impl Beat {
     }
 
     fn is_right(&self, homework: Option<&Homework>, work: &Work, questions: &Questions) -> Option<bool> {
-        if let Some(name) = self.problem() {
-            return Some(name.generate().is_solved_by(work));
-        }
         match (self.exercise()?, work) {
+            (Exercise::Problem(name), _) => Some(name.generate().is_solved_by(work)),
             (Exercise::Ask(_) | Exercise::Predict(..), Work::Answer(given)) => {
                 let (setup, question) = self.question(questions)?;
                 let mut run = setup.begin_in(homework).ok()?.run;

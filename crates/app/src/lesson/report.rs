@@ -64,7 +64,7 @@ impl Beat {
     /// What has happened, and what is asked.
     pub fn situation_and_prompt(&self, questions: &Questions) -> (String, String) {
         match self.exercise() {
-            _ if let Some(name) = self.problem() => {
+            Some(Exercise::Problem(name)) => {
                 let problem = name.generate();
                 (problem.situation.clone(), problem.ask.clone())
             }
@@ -89,7 +89,7 @@ impl Beat {
                 kinds.map(ActionKind::word).collect::<Vec<_>>().join(", ")
             }
             Work::Cut(_) => "a cut".to_owned(),
-            Work::Filled(filled) if let Some(name) = self.problem() => name.generate().answer_text(filled),
+            Work::Filled(filled) if let Some(name) = self.problem => name.generate().answer_text(filled),
             Work::Filled(filled) => filled.join(", "),
         }
     }

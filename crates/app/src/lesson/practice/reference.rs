@@ -100,6 +100,15 @@ impl ProblemRef {
     }
 }
 
+impl PartialEq for ProblemRef {
+    fn eq(&self, other: &ProblemRef) -> bool {
+        let parts = |name: &ProblemRef| (name.kind.id, name.version, name.seed, name.conventions);
+        parts(self) == parts(other)
+    }
+}
+
+impl Eq for ProblemRef {}
+
 impl fmt::Display for ProblemRef {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}/{}/{}{}", self.kind.id, self.version, self.seed, self.conventions.path())

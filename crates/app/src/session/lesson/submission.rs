@@ -17,7 +17,7 @@ impl Learning {
         let mut work = self.progress.parts_of(lesson);
         // Listing every part tells the grader that the generated problems were set too.
         if let Some(lesson) =
-            self.lessons().get(lesson).filter(|lesson| lesson.beats.iter().any(|beat| beat.problem().is_some()))
+            self.lessons().get(lesson).filter(|lesson| lesson.beats.iter().any(|beat| beat.problem.is_some()))
         {
             work.resize(lesson.beats.len(), None);
         }

@@ -224,7 +224,7 @@ impl Learning {
                     fields.map(|(index, field)| blank_view(open, index, field.label.clone(), &field.rule)).collect(),
                 );
             }
-            Exercise::Ask(_) | Exercise::Predict(..) => {
+            Exercise::Ask(_) | Exercise::Predict(..) | Exercise::Problem(_) => {
                 let question = visible.question_view();
                 view.situation = question.as_ref().map_or_else(String::new, |question| question.situation.clone());
                 view.phase = question.as_ref().map_or(open.phase, |question| question.phase);

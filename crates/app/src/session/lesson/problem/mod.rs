@@ -48,12 +48,12 @@ pub struct Walk {
 impl OpenProblem {
     /// The problem that a part asks. A teacher's own blanks stay with the run that they were written for.
     pub(super) fn of_beat(beat: &Beat, is_homework: bool) -> Option<OpenProblem> {
-        let problem = match beat.problem() {
+        let problem = match beat.problem {
             Some(name) => name.generate(),
             None if is_homework => return None,
             None => Rc::new(Problem::of_timestamps(beat)?),
         };
-        Some(OpenProblem::new(beat.problem(), problem))
+        Some(OpenProblem::new(beat.problem, problem))
     }
 
     fn new(name: Option<ProblemRef>, problem: Rc<Problem>) -> OpenProblem {
