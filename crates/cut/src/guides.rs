@@ -46,7 +46,7 @@ pub fn write_served(atlas: &Atlas, guide_index: &str, source: &Path, page: &Path
     }
 
     let template = files.remove("served/page.html").ok_or("static/served/page.html is missing")?;
-    let mut titles = vec![("guides/", "Algorithms"), ("guides/route/", "The route through the book")];
+    let mut titles = vec![("guides/", "Algorithms"), ("guides/route/", "Database Internals, Part II")];
     for row in guide_index.lines() {
         if let [_, address, _, title, ..] = Vec::from_iter(row.split('\t'))[..]
             && address.ends_with('/')

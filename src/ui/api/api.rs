@@ -203,7 +203,7 @@ impl Orrery {
     }
 
     pub fn summary(&self) -> Result<JsValue, JsValue> {
-        with_session(|session, _| to_js_value(&outside::full_summary(&session.borrow())))
+        with_session(|session, _| to_js_value(&outside::summary(&session.borrow())))
     }
 
     pub fn forks(&self) -> Result<JsValue, JsValue> {

@@ -83,8 +83,8 @@ fn row(lecture: &LectureRow, dispatch: &Callback<Input>) -> Html {
 /// The steps of a lecture with the speaker's notes. In the person's own lectures they can be edited and reordered.
 pub fn page(shared: &SharedSession, link: &Scope<App>, dispatch: &Callback<Input>) -> Html {
     let session = &*shared.borrow();
-    let selected = session.workspace.lectures.selected_lecture(&session.workspace.learning);
-    let Some((view, lecture)) = &session.lecture_view().zip(selected) else { return html! {} };
+    let Some(view) = &session.lecture_view() else { return html! {} };
+    let lecture = &view.lecture;
     let is_own = matches!(view.id, LectureId::Own(_));
     let field = |label: &'static str, text: &str, field: LectureField| match is_own {
         true => text_field(label, text, field, dispatch),

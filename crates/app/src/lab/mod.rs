@@ -64,13 +64,11 @@ impl LabKind {
         }
     }
 
-    /// The laboratory that belongs to the chapter of this algorithm.
+    /// The laboratory that belongs to the chapter of this algorithm. Each names its chapter by one of the algorithms in it.
     pub fn for_algorithm(algorithm: &str) -> Option<LabKind> {
-        match crate::catalog::CHAPTERS.iter().find(|(_, ids)| ids.contains(&algorithm))?.0 {
-            "Consensus" => Some(LabKind::Flp),
-            "Replication and consistency" => Some(LabKind::Partition),
-            _ => None,
-        }
+        let (_, chapter) = crate::catalog::CHAPTERS.iter().find(|(_, ids)| ids.contains(&algorithm))?;
+        let labs = [("paxos", LabKind::Flp), ("dynamo-quorum", LabKind::Partition)];
+        labs.into_iter().find(|(member, _)| chapter.contains(member)).map(|(_, kind)| kind)
     }
 
     fn required_badges(self) -> Badges {

@@ -43,7 +43,7 @@ impl<'a> RecordInput<'a> {
     pub fn json_syntax_error(&self, choices: &FieldChoices) -> Option<String> {
         let is_unread = match self.form_with(choices) {
             _ if self.source.text.len() > MAX_RECORD_BYTES => false,
-            RecordedForm::Text => true,
+            RecordedForm::Text | RecordedForm::PlainLog => true,
             RecordedForm::Lines | RecordedForm::Log => is_one_broken_object(self.whole_text),
             _ => false,
         };
@@ -71,7 +71,9 @@ pub fn read_inputs(inputs: &[RecordInput<'_>], choices: &FieldChoices) -> Result
     }
     let forms: Vec<RecordedForm> = inputs.iter().map(|input| input.form_with(choices)).collect();
     // Unrelated files may be among the inputs, so the first recognised format decides.
-    let form = forms.iter().copied().find(|form| *form != RecordedForm::Text).unwrap_or(RecordedForm::Text);
+    // Notes may pass for a plain log, so that format only counts if no other is there.
+    let is_vague = |form: &RecordedForm| matches!(form, RecordedForm::Text | RecordedForm::PlainLog);
+    let form = forms.iter().find(|form| !is_vague(form)).or(forms.first()).copied().unwrap_or(RecordedForm::Text);
     let (mut run_sources, mut skipped_names) = (Vec::new(), Vec::new());
     for (RecordInput { source, .. }, input_form) in inputs.iter().zip(&forms) {
         let belongs_to_run = *input_form == form && (form.may_be_in_several_files() || run_sources.is_empty());
@@ -96,7 +98,8 @@ fn read_as_form(
 ) -> Result<Vec<RecordedRun>, RecordedError> {
     let Some(first) = sources.first() else { return Err(RecordedError::Empty) };
     if choices.required_names().next().is_some() && form != RecordedForm::Lines {
-        let reason = unreadable::explain_unknown_fields(first.text).filter(|_| form == RecordedForm::Text);
+        let reason = unreadable::explain_unknown_fields(first.text)
+            .filter(|_| matches!(form, RecordedForm::Text | RecordedForm::PlainLog));
         let reason =
             reason.unwrap_or_else(|| format!("field names only apply to JSON lines, but this is {}", form.name()));
         return Err(RecordedError::Form(reason));
@@ -116,6 +119,7 @@ fn read_as_form(
         RecordedForm::Log => return logs::read_log(sources),
         RecordedForm::Lines if sources.iter().any(|source| has_lab_header(source.text)) => lab::read_lab(sources),
         RecordedForm::Lines => lines::read_json_lines(sources, choices),
+        RecordedForm::PlainLog => plain_log::read_plain_log(first.text).unwrap_or(Err(RecordedError::Empty)),
         RecordedForm::Text => read_unrecognized(first.text),
     }?;
     if run.events.is_empty() { Err(RecordedError::Empty) } else { Ok(vec![run]) }
@@ -125,10 +129,6 @@ fn read_as_form(
 fn read_unrecognized(text: &str) -> Result<RecordedRun, RecordedError> {
     if let Some(reason) = unreadable::explain_state_trace(text) {
         return Err(RecordedError::Form(reason.to_owned()));
-    }
-    // A log's lines often have arrows, as in `001200 S0 -> S1 asks`, so they would pass for a drawing.
-    if let Some(log) = plain_log::read_plain_log(text) {
-        return log;
     }
     drawing::read_drawing(text).map_err(|error| match &error {
         RecordedError::Form(reason) if reason != UNKNOWN_FORMAT_ERROR => error,

@@ -117,6 +117,8 @@ pub enum RecordedForm {
     Log,
     /// JSON lines, one event a line.
     Lines,
+    /// Log whose lines start with a time and a server.
+    PlainLog,
     /// Text that a person writes.
     Text,
 }
@@ -139,9 +141,9 @@ impl RecordedForm {
             () if text.contains("\\begin{tikzpicture}") => RecordedForm::Tikz,
             () if lines::is_json_lines(text, &FieldChoices::default()) => RecordedForm::Lines,
             () if logs::is_vector_clock_log(text) => RecordedForm::Log,
-            () if !is_json && drawing::is_web_sequence(text) && !plain_log::is_plain_log(text) => {
-                RecordedForm::WebSequence
-            }
+            // A log's lines often have arrows, as in `001200 S0 -> S1 asks`, so they would pass for a drawing.
+            () if plain_log::is_plain_log(text) => RecordedForm::PlainLog,
+            () if !is_json && drawing::is_web_sequence(text) => RecordedForm::WebSequence,
             () => RecordedForm::Text,
         }
     }
@@ -154,7 +156,9 @@ impl RecordedForm {
     /// Turns the fallback `Text` into `Lines` if the text has JSON objects with these field names.
     fn refine_by_fields(self, text: &str, choices: &FieldChoices) -> RecordedForm {
         match self {
-            RecordedForm::Text if choices.has_any() && lines::is_json_lines(text, choices) => RecordedForm::Lines,
+            RecordedForm::Text | RecordedForm::PlainLog if choices.has_any() && lines::is_json_lines(text, choices) => {
+                RecordedForm::Lines
+            }
             form => form,
         }
     }
@@ -175,6 +179,7 @@ impl RecordedForm {
             RecordedForm::Tikz => "a TikZ picture",
             RecordedForm::Log => "a log with vector clocks",
             RecordedForm::Lines => "JSON lines",
+            RecordedForm::PlainLog => "a plain text log",
             RecordedForm::Text => "a text diagram",
         }
     }

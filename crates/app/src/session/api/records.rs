@@ -133,6 +133,7 @@ pub fn state(shown: &Shown, event: u32) -> Map<String, Map<&'static str, String>
     ProcessId::all(world.plan().processes).map(|process| (process.to_string(), variables(process))).collect()
 }
 
+/// What `orrery.summary()` returns.
 #[derive(Clone, Debug, Serialize)]
 pub struct SummaryRecord {
     pub events: u32,
@@ -145,6 +146,8 @@ pub struct SummaryRecord {
     /// Digest as 16 hexadecimal digits: a number of 64 bits does not fit into JavaScript's.
     pub digest: String,
     pub bytes: u64,
+    #[serde(flatten)]
+    pub open: OpenQuestions,
 }
 
 #[derive(Clone, Debug, Serialize)]
@@ -195,21 +198,8 @@ pub fn summary(shown: &Shown) -> SummaryRecord {
         violations: properties.iter().zip(head.property_statuses()).filter_map(violation).collect(),
         digest: format!("{:016x}", head.digest()),
         bytes: recording.bytes() as u64,
+        open: head.open_questions(head.cutoff(u32::MAX)),
     }
-}
-
-/// What `orrery.summary()` returns. [`SummaryRecord`] is released, so it can't have the later fields.
-#[derive(Serialize)]
-pub struct FullSummary {
-    #[serde(flatten)]
-    released: SummaryRecord,
-    #[serde(flatten)]
-    open: OpenQuestions,
-}
-
-pub fn full_summary(shown: &Shown) -> FullSummary {
-    let head = shown.recording().head();
-    FullSummary { released: summary(shown), open: head.open_questions(head.cutoff(u32::MAX)) }
 }
 
 #[derive(Clone, Debug, Serialize)]

@@ -62,7 +62,7 @@ impl LectureLibrary {
     /// The lecture whose steps are looked at.
     pub(in crate::session) fn lecture_view(&self, shown: &Shown, learning: &Learning) -> Option<LectureView> {
         let id = self.selected.clone()?;
-        let lecture = self.lecture(&id, learning)?;
+        let lecture = self.selected_lecture(learning)?;
         let titles = lecture.steps.iter().map(|step| step_title(shown, learning, step)).collect();
         let link = self.as_shared(&lecture).to_link();
         Some(LectureView { id, lecture, step_titles: titles, link })

@@ -71,7 +71,8 @@ impl ReadingPanel {
             _ => {}
         }
         let form = first.form_with(&self.choices);
-        let may_be_history = matches!(form, RecordedForm::Lines | RecordedForm::Log | RecordedForm::Text);
+        let may_be_history =
+            matches!(form, RecordedForm::Lines | RecordedForm::Log | RecordedForm::PlainLog | RecordedForm::Text);
         if self.files.len() == 1
             && may_be_history
             && let Ok(history) = history::read(first.source.text, None)
@@ -158,7 +159,10 @@ impl ReadingPanel {
 fn guess_fields(inputs: &[RecordInput<'_>]) -> (FieldNames, Vec<String>) {
     let (mut names, mut offered) = (FieldNames::default(), Vec::<String>::new());
     // Only JSON lines have fields that a program has named. They count as text until their names are known.
-    for input in inputs.iter().filter(|input| matches!(input.form(), RecordedForm::Lines | RecordedForm::Text)) {
+    for input in inputs
+        .iter()
+        .filter(|input| matches!(input.form(), RecordedForm::Lines | RecordedForm::PlainLog | RecordedForm::Text))
+    {
         let (guessed, keys) = field_names(input.source.text, MAX_FIELD_NAMES);
         for index in 0..FieldNames::ALL.len() {
             if !offered.iter().any(|name| name == names.get(index)) {
@@ -182,10 +186,8 @@ fn preview_lines(form: RecordedForm, opened: &OpenedDocument) -> Vec<String> {
     let ellipsis = if run.processes.len() > names.len() { " …" } else { "" };
     let received_count = run.messages.iter().filter(|message| !message.received.is_empty()).count();
     let processes = counted(run.processes.len(), "process", "processes");
-    // `RecordedForm` is released, so a plain log has no form of its own.
-    let is_plain_log = form == RecordedForm::Text && run.text.is_none();
     let mut lines = vec![
-        format!("Detected format: {}.", if is_plain_log { "a plain text log" } else { form.name() }),
+        format!("Detected format: {}.", form.name()),
         format!("{processes}: {}{ellipsis}.", names.join(", ")),
         format!(
             "The run has {} and {} ({received_count} received).",
