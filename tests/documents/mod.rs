@@ -4,6 +4,7 @@ mod broken_json;
 mod command;
 mod contents;
 pub mod documents;
+mod frozen;
 mod fuzz_documents;
 mod options;
 mod record;

@@ -141,7 +141,8 @@ fn an_earlier_run_stays_as_it_is_when_it_is_saved_again() {
     }
 }
 
-/// Where a shipped scenario has another plan now, `crates/app/src/document/former.jsonl` has the one that links refer to.
+/// Where a shipped scenario has another plan now, `crates/app/src/document/migrate/plans.jsonl` has the one that links
+/// refer to.
 #[test]
 fn plans_that_links_refer_to_are_kept() {
     let plans = [1, 2, 3, 4, 5, 6].map(|version| data(&format!("version-{version}-plans.tsv"))).concat();
@@ -159,7 +160,7 @@ fn plans_that_links_refer_to_are_kept() {
         }
     }
     let found: String = former.into_values().collect();
-    let path: PathBuf = Path::new(env!("CARGO_MANIFEST_DIR")).join("crates/app/src/document/former.jsonl");
+    let path: PathBuf = Path::new(env!("CARGO_MANIFEST_DIR")).join("crates/app/src/document/migrate/plans.jsonl");
     golden::file(&path, &found);
 }
 

@@ -11,7 +11,7 @@ use crate::catalog::{self, CatalogEntry};
 use crate::faults::Fault;
 use crate::model::{Map, Set};
 use crate::recorded::{CountingRule, RecordedRun};
-use crate::sim::{Action, BuiltinScenario, CURRENT_RULES, Plan, ScriptEntry};
+use crate::sim::{Action, BuiltinScenario, Plan, ScriptEntry};
 use crate::trace::{BranchTree, Decision, MAX_BRANCHES};
 
 /// Number of events of a run if it is not given: many algorithms never end.
@@ -259,22 +259,6 @@ impl Document {
             return Err(DocumentError::LongReplay { given: replay_events });
         }
         Ok(entry)
-    }
-
-    /// Validates a document that was read from a file or link of this version. If the algorithm has been corrected
-    /// since, the run keeps the former rules.
-    pub(super) fn migrate(&mut self, version: u64) -> Result<(), DocumentError> {
-        let entry = self.validate()?;
-        let rules = u64::from(self.plan.rules_version()).min(version) as u8;
-        let has_corrections = !entry.algorithm(&self.plan).corrections(rules).is_empty();
-        self.plan.set_rules_version(if has_corrections { rules } else { CURRENT_RULES });
-        Ok(())
-    }
-
-    /// Warning for a run that keeps rules which have been corrected since.
-    pub(super) fn old_rules_warning(&self) -> Option<Warning> {
-        let corrections = self.entry().ok()?.algorithm(&self.plan).corrections(self.plan.rules_version());
-        (!corrections.is_empty()).then(|| Warning::EarlierRules { corrections: corrections.join("; ") })
     }
 
     /// Number of events that each branch needs for its decisions, its forks and the view.

@@ -17,8 +17,8 @@ use crate::trace::MAX_BRANCHES;
 pub enum DocumentError {
     #[error("this isn't an Orrery link or file; a link contains “#s=”, and a file starts with “{{”")]
     Unknown,
-    #[error("the {what} is too long: it has {given} {}, but the limit is {limit}; {instead}", size_unit(what))]
-    TooLong { what: &'static str, given: usize, limit: usize, instead: &'static str },
+    #[error("the {what} is too long: it has {given} {unit}, but the limit is {limit}; {instead}")]
+    TooLong { what: &'static str, given: usize, unit: &'static str, limit: usize, instead: &'static str },
     #[error("the recorded run exceeds the {} KB limit for links; share it as a file instead", limit >> 10)]
     LongRecord { limit: usize },
     #[error("the link is corrupted: {what}; copy the whole link again")]
@@ -151,14 +151,6 @@ fn more_mistakes_suffix(more: usize) -> String {
         1 => " (and 1 more error)".to_owned(),
         more => format!(" (and {more} more errors)"),
     }
-}
-
-/// What [`DocumentError::TooLong`] calls a file. That variant is released, so it can't have a field for the unit.
-pub(super) const FILE_NOUN: &str = "file";
-
-/// The unit in which the size of a file or a link is measured.
-fn size_unit(what: &str) -> &'static str {
-    if what == FILE_NOUN { "bytes" } else { "characters" }
 }
 
 /// Shortens untrusted text for use in an error message.

@@ -4,7 +4,7 @@ use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 
 use super::document::{Document, DocumentBranch, DocumentView, OpenedDocument};
-use super::error::{DocumentError, FILE_NOUN, json_error};
+use super::error::{DocumentError, json_error};
 use super::exercise::Exercise;
 use super::json_problem::JsonProblem;
 use super::limits::VERSION;
@@ -193,7 +193,7 @@ fn has_recorded_run(text: &str) -> bool {
 fn check_size(bytes: usize, is_record: bool, advice: &'static str) -> Result<(), DocumentError> {
     let limit = if is_record { MAX_RECORD_BYTES } else { MAX_FILE_BYTES };
     if bytes > limit {
-        return Err(DocumentError::TooLong { what: FILE_NOUN, given: bytes, limit, instead: advice });
+        return Err(DocumentError::TooLong { what: "file", given: bytes, unit: "bytes", limit, instead: advice });
     }
     Ok(())
 }

@@ -21,8 +21,8 @@ use super::document::{
 };
 use super::error::{DocumentError, Warning, excerpt, json_error};
 use super::exercise::Exercise;
-use super::former;
 use super::limits::VERSION;
+use super::migrate::{self, checksum};
 use super::sections::Sections;
 use crate::clocks::ClockSetting;
 use crate::links::{LinkOverride, LinkStack, Network, TimingModel};
@@ -293,7 +293,7 @@ struct RareReaders {
 /// Reads the part of a link after `s=`.
 pub(super) fn read(encoded: &str) -> Result<(OpenedDocument, Exercise), DocumentError> {
     let readers = RareReaders {
-        former_plan: |algorithm, scenario, fingerprint| Ok(former::find_plan(algorithm, scenario, fingerprint)),
+        former_plan: |algorithm, scenario, fingerprint| Ok(migrate::find_plan(algorithm, scenario, fingerprint)),
         recorded_text: |text| Ok(Plan::of_recorded(Arc::new(read_kept_text(text)?))),
     };
     read_with(encoded, &readers)
@@ -473,15 +473,14 @@ fn fingerprint_with(parameters: &[Parameter], plan: &Plan) -> u32 {
     digest_of(&(plan, defaults)) as u32
 }
 
-/// Checksum of a link: enough to notice a lost or changed character, but no protection. From version 5 on, it
-/// covers the version, because a link with a changed version would open under other rules.
-fn checksum(version: u64, flags: u8, body: &[u8]) -> [u8; 2] {
-    let digest = if version < 5 { digest_of(&(flags, body)) } else { digest_of(&(version, flags, body)) };
-    (digest as u16).to_le_bytes()
-}
-
 fn too_long_error(given: usize) -> DocumentError {
-    DocumentError::TooLong { what: "link", given, limit: MAX_LINK, instead: "share the run as a file instead" }
+    DocumentError::TooLong {
+        what: "link",
+        given,
+        unit: "characters",
+        limit: MAX_LINK,
+        instead: "share the run as a file instead",
+    }
 }
 
 /// Undoes the percent-encoding of a fragment.

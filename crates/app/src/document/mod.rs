@@ -9,14 +9,14 @@
 //! **Invariant:** every version is read for ever, and its run stays as it was. Where an algorithm has been corrected
 //! since, its `CORRECTIONS` or its file `rules-N.orr` say what, and
 //! `Plan::rules` names the version whose rule the run keeps. Where a shipped
-//! scenario has another plan now, `former.jsonl` holds the one that links refer to.
+//! scenario has another plan now, `migrate/plans.jsonl` holds the one that links refer to.
 
 mod limits;
 mod document;
 mod error;
 mod exercise;
 mod file;
-mod former;
+pub(crate) mod migrate;
 #[doc(hidden)]
 pub mod json_problem;
 mod scenarios;

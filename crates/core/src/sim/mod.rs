@@ -107,7 +107,7 @@ pub use narration::Narration;
 pub use parts::{
     ArmedCrash, ArmedTimer, FaultState, HandlerEnv, Host, InFlight, Pending, PendingEvent, ProcessStatus, UnsyncedWrite,
 };
-pub use plan::{BuiltinScenario, CURRENT_RULES, ExpectedOutcome, Plan, PlanError, ScriptEntry, VERSION_1, seed};
+pub use plan::{BuiltinScenario, CURRENT_RULES, ExpectedOutcome, Plan, PlanError, ScriptEntry, seed};
 pub use play::{PlaygroundSpec, RequestValues};
 pub use property::{
     DynGlobalState, FirstViolation, GlobalState, LivenessProgress, Property, PropertyCheck, PropertyInfo, PropertyKind,

@@ -27,9 +27,6 @@ pub(super) const MAX_TIME: Time = Time(100_000_000 * SECOND);
 /// keeps the rules that it was made with.
 pub const CURRENT_RULES: u8 = 6;
 
-/// Variant that stands for the rules of version 1 in documents of version 2 and in programs written for them.
-pub const VERSION_1: &str = "version-1";
-
 /// Plan of a run: processes, links, seed, parameters and the script. Together with the algorithm's name it determines
 /// the whole run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -225,19 +222,18 @@ impl Plan {
         self
     }
 
-    /// "Break it" switches that are on, without [`VERSION_1`], which breaks no rule.
+    /// "Break it" switches that are on.
     pub fn broken_rules(&self) -> impl Iterator<Item = &str> {
-        self.variants.iter().map(String::as_str).filter(|id| *id != VERSION_1)
+        self.variants.iter().map(String::as_str)
     }
 
     /// Version of the rules by which the algorithm runs.
     pub fn rules_version(&self) -> u8 {
-        if self.variants.contains(VERSION_1) { 1 } else { self.rules }
+        self.rules
     }
 
     /// Lets the algorithm run by the rules of this version.
     pub fn set_rules_version(&mut self, version: u8) {
-        self.variants.remove(VERSION_1);
         self.rules = version;
     }
 

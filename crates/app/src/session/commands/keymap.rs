@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
+use crate::document::migrate::command_names;
 use crate::model::Map;
 use crate::session::commands::command::{Command, shortcut_commands};
-use crate::session::commands::former;
 use crate::session::message::{ActMessage, Input, KeymapMessage, PanelMessage};
 use crate::session::response::Response;
 
@@ -124,7 +124,7 @@ impl Keymap {
         let mut map = Keymap::default();
         let all = shortcut_commands();
         for (key, name) in text.lines().filter_map(|line| line.split_once('\t')) {
-            let name = former::current_name(name);
+            let name = command_names::current_name(name);
             let known = all
                 .iter()
                 .find(|command| command.name == name && !matches!(command.input, Input::Panel(PanelMessage::Close)));

@@ -1,5 +1,4 @@
 //! Every command by name and key.
 
 pub(in crate::session) mod command;
-pub(in crate::session) mod former;
 pub(in crate::session) mod keymap;

@@ -2,10 +2,10 @@
 
 use orrery_atlas::internal::listed_scenario;
 
+use crate::document::migrate::command_names::former_names;
 use crate::explore::{CommandNames, SearchHit, SearchTarget};
 use crate::history::counted;
 use crate::question::QuestionRef;
-use crate::session::commands::former::former_names;
 use crate::session::explore::page::Explore;
 use crate::session::explore::results::{Destination, ResultGroup, ResultRow};
 use crate::session::message::route::{Page, Route};
@@ -149,4 +149,28 @@ pub(super) fn command_names(challenges: &[&'static str], moves: &[(&'static str,
         others: vec!["move"],
     }));
     all
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::document::migrate::command_names::FORMER_NAMES;
+    use crate::session::Session;
+
+    #[test]
+    fn every_former_name_finds_its_command() {
+        let (all, session) = (commands(), Session::landing());
+        let mut misses = Vec::new();
+        for &(current, former) in FORMER_NAMES {
+            assert!(all.iter().any(|command| command.name == current), "unknown command “{current}”");
+            let results = session.workspace.explore.results(former, &session);
+            let is_command = |row: &&ResultRow| matches!(row.destination, Destination::InApp(SearchTarget::Command(_)));
+            let first = results.rows().find(is_command).map(|row| row.title.as_str());
+            if first != Some(current) {
+                misses.push(format!("“{former}” finds {first:?} instead of “{current}”"));
+            }
+            assert!(!all.iter().any(|command| command.name == former), "“{former}” is a name of today");
+        }
+        assert!(misses.is_empty(), "{misses:#?}");
+    }
 }

@@ -56,7 +56,8 @@ fn a_large_scenario_opens_as_charts_once() {
 
 #[test]
 fn each_view_of_the_charts_is_a_visit_that_its_address_brings_back() {
-    let mut session = on_page("retry-storm", "small");
+    let mut session = on_page("retry-storm", "storm");
+    session.handle(Input::Go(Page::Run.into()));
     session.handle(ChartsMessage::Show(View::Time));
     assert!(page(&session) == Page::Charts && session.closes_to_run());
     let visits = session.page_visits();

@@ -1,7 +1,7 @@
 //! Names that commands had in earlier releases: people still search for them, and browsers have kept keys under them.
 
 /// Pairs of a command's current name and a former name.
-const FORMER_NAMES: &[(&str, &str)] = &[
+pub const FORMER_NAMES: &[(&str, &str)] = &[
     ("Search for runs, concepts, and commands", "Find a command"),
     ("Send a request", "Hand in a request"),
     ("Split the network, with the selected processes on one side", "Isolate the chosen processes"),
@@ -172,28 +172,4 @@ pub fn former_names(name: &str) -> impl Iterator<Item = &'static str> + '_ {
 /// Present name of a command that may have been renamed.
 pub fn current_name(name: &str) -> &str {
     FORMER_NAMES.iter().find(|(_, former)| *former == name).map_or(name, |(current, _)| *current)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::explore::SearchTarget;
-    use crate::session::{Destination, ResultRow, Session, commands};
-
-    #[test]
-    fn every_former_name_finds_its_command() {
-        let (all, session) = (commands(), Session::landing());
-        let mut misses = Vec::new();
-        for &(current, former) in FORMER_NAMES {
-            assert!(all.iter().any(|command| command.name == current), "unknown command “{current}”");
-            let results = session.workspace.explore.results(former, &session);
-            let is_command = |row: &&ResultRow| matches!(row.destination, Destination::InApp(SearchTarget::Command(_)));
-            let first = results.rows().find(is_command).map(|row| row.title.as_str());
-            if first != Some(current) {
-                misses.push(format!("“{former}” finds {first:?} instead of “{current}”"));
-            }
-            assert!(!all.iter().any(|command| command.name == former), "“{former}” is a name of today");
-        }
-        assert!(misses.is_empty(), "{misses:#?}");
-    }
 }
