@@ -96,7 +96,8 @@ const WITHIN_ASSUMPTIONS: &[(&str, &str)] = &[
 fn unpromised_scenarios_name_what_they_lack(run: &RecordedScenario) -> Vec<Failure> {
     let mut unexplained = Vec::new();
     let settings = run.recording.algorithm().unmet_assumption();
-    let lacks = settings.is_some() || !run.shipped.plan.unmet_assumptions(run.entry.card).is_empty();
+    let lacks =
+        settings.is_some() || !run.shipped.plan.unmet_assumptions(run.entry.card, run.recording.names()).is_empty();
     let is_unpromised = matches!(run.shipped.expected, ExpectedOutcome::Unpromised(_));
     if is_unpromised && !lacks {
         unexplained.push((run.case(), format!("“{}” meets every assumption", run.shipped.title)));

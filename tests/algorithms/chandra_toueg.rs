@@ -5,7 +5,7 @@ use crate::support::schedules::{Mix, QUIET, nothing_breaks, play, says, status, 
 use crate::support::transient_faults::properties_hold_after_faults;
 use orrery::catalog::CatalogEntry;
 use orrery::links::Network;
-use orrery::model::{MILLISECOND, Time};
+use orrery::model::{MILLISECOND, ProcessNames, Time};
 use orrery::sim::{Plan, PropertyStatus};
 
 const DELAY: u64 = 10 * MILLISECOND;
@@ -67,6 +67,6 @@ fn all_decide_although_the_greatest_minority_may_crash() {
 #[test]
 fn every_scenario_keeps_the_assumptions() {
     for scenario in (entry().scenarios)() {
-        assert!(scenario.plan.unmet_assumptions(entry().card).is_empty(), "{}", scenario.id);
+        assert!(scenario.plan.unmet_assumptions(entry().card, ProcessNames::LETTERS).is_empty(), "{}", scenario.id);
     }
 }

@@ -16,7 +16,7 @@ use orrery::check::{
 };
 use orrery::faults::Fault;
 use orrery::links::{Network, PRESETS};
-use orrery::model::{MILLISECOND, Synchrony};
+use orrery::model::{MILLISECOND, ProcessNames, Synchrony};
 use orrery::sim::{Action, BuiltinScenario, ExpectedOutcome, Plan, PropertyStatus, Step, World};
 
 pub fn add_checks(walk: &mut Walk<RecordedScenario>) {
@@ -44,7 +44,10 @@ fn case_of(plan: &Plan, algorithm: &str, property: &str) -> String {
 
 /// Whether the plan gives the algorithm all that it assumes.
 fn is_assumed(entry: &CatalogEntry, plan: &Plan) -> bool {
-    let met = || entry.algorithm(plan).unmet_assumption().is_none() && plan.unmet_assumptions(entry.card).is_empty();
+    let met = || {
+        entry.algorithm(plan).unmet_assumption().is_none()
+            && plan.unmet_assumptions(entry.card, ProcessNames::LETTERS).is_empty()
+    };
     plan.validate(entry.card).is_ok() && met()
 }
 

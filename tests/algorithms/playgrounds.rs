@@ -144,7 +144,7 @@ fn the_buttons_aim_at_the_server_whoever_acted_last() {
     for (id, server) in [("retry-storm", "Server"), ("single-queue", "Server"), ("retry-amplification", "Database")] {
         let mut run = named(id);
         run.record_to(50);
-        assert!((0..50).all(|event| run.process_names()[play_target(&run, event).index()] == server), "{id}");
+        assert!((0..50).all(|event| run.names().0[play_target(&run, event).index()] == server), "{id}");
     }
     let mut chain = named("chain-replication");
     inflict(&mut chain, |process| vec![Fault::Crash { process }]);

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use orrery::catalog::{self, CatalogEntry};
 use orrery::faults::{Fault, When};
 use orrery::links::Network;
-use orrery::model::{MILLISECOND, MessageId, ProcessId, ReplyVerdict, Time, interned};
+use orrery::model::{MILLISECOND, MessageId, ProcessId, ProcessNames, ReplyVerdict, Time, interned};
 use orrery::sim::{
     Action, BuiltinScenario, Cause, Effect, EventKind, FirstViolation, PendingEvent, Plan, PropertyKind,
     PropertyStatus, Step, World, flags,
@@ -433,7 +433,8 @@ fn a_follower_that_lost_its_disk_gets_everything_again() {
     let plan = fault(130, Fault::Recover { process: C }, fault(120, Fault::Crash { process: C }, plan));
     let mut plan = plan;
     plan.sync_every = 1_000 * MILLISECOND;
-    let told: Vec<String> = plan.unmet_assumptions(raft().card).iter().map(ToString::to_string).collect();
+    let told: Vec<String> =
+        plan.unmet_assumptions(raft().card, ProcessNames::LETTERS).iter().map(ToString::to_string).collect();
     assert!(matches!(&told[..], [one] if one.starts_with("assumes that stored data survives a crash")), "{told:?}");
     let mut run = Run::new(plan);
     while run.world.now() < Time(125 * MILLISECOND) {

@@ -6,7 +6,7 @@ use orrery::model::ProcessId;
 use orrery::scene::words::sentence;
 use orrery::scene::words::telling::{MAX_SENTENCE_CHARS, narrate};
 use orrery::sim::{Action, Effect, EventKind, Plan, read_action};
-use orrery_core::internal::{IndicationPattern, with_process_names};
+use orrery_core::internal::IndicationPattern;
 
 use crate::support::is_program;
 use crate::support::scenarios::RecordedScenario;
@@ -23,7 +23,7 @@ pub fn add_checks(walk: &mut Walk<RecordedScenario>) {
 fn every_step_has_a_sentence_that_fits(run: &RecordedScenario) {
     let recording = &run.recording;
     for event in 0..recording.len().min(120) {
-        let sentence = with_process_names(recording.process_names(), || narrate(recording, event));
+        let sentence = narrate(recording, event);
         let place = format!("event {event}: {sentence}");
         assert!(!sentence.is_empty() && sentence.chars().count() <= MAX_SENTENCE_CHARS, "{place}");
         assert!(sentence.ends_with(['.', '?', '!', '”']) && !has_placeholder(&sentence), "{place}");
@@ -36,8 +36,8 @@ fn every_step_of_a_process_has_words_that_say_why(run: &RecordedScenario) {
     let recording = &run.recording;
     for (event, row) in recording.rows(1, recording.last().min(120)) {
         let does = matches!(row.kind, EventKind::Deliver | EventKind::Fire | EventKind::Request);
-        let both = || (narrate(recording, event), sentence::event(recording, event));
-        let (sentence, plain) = with_process_names(recording.process_names(), both);
+        let sentence = narrate(recording, event);
+        let plain = sentence::event(recording, event);
         if does && sentence == plain {
             listed.push(format!("event {event}: {sentence}"));
         }

@@ -154,7 +154,7 @@ fn a_script_asks_with_the_words_of_the_command_and_is_told_the_verdict() {
     );
     // Up to renaming the same is found, and it is said up to renaming of whom; elsewhere it is refused.
     assert_eq!(
-        session.workspace.checks.symmetry_of(&session).unwrap().names(),
+        session.workspace.checks.symmetry_of(&session).unwrap().members(session.names()),
         ["B", "D"],
         "the script asks the others"
     );

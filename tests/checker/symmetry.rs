@@ -95,7 +95,7 @@ fn renamed(renaming: &Renaming, action: &Action) -> Action {
     let name = |process: ProcessId| ProcessId(renaming[process.index()]);
     let id = |message: MessageId| MessageId { from: name(message.from), to: name(message.to), ..message };
     match action.clone() {
-        Action::Directive(directive) => unreachable!("the search never directs a run: {directive}"),
+        Action::Directive(directive) => unreachable!("the search never directs a run: {directive:?}"),
         Action::Deliver { message } => Action::Deliver { message: id(message) },
         Action::Fire { process, timer } => Action::Fire { process: name(process), timer },
         Action::Request { process, offer, argument } => Action::Request { process: name(process), offer, argument },

@@ -1,5 +1,6 @@
 //! The network and the state table show what a step is about, and leave nothing unexplained.
 
+use orrery::model::ProcessNames;
 use orrery::paint::letters::missing_letters;
 use orrery::scene::draw::display_list::{DrawItem, Fill, HitShape, HitTarget, ItemGroup};
 use orrery::scene::draw::theme::{Hue, Tone};
@@ -159,7 +160,7 @@ fn a_session_vector_names_its_servers() {
 
 #[test]
 fn the_step_that_flips_a_coin_shows_its_result_and_the_round_that_led_to_it() {
-    let changes = timeline("ben-or", "decide-at-one", 25).table.changes().join("; ");
+    let changes = timeline("ben-or", "decide-at-one", 25).table.changes(ProcessNames::LETTERS).join("; ");
     assert!(changes.contains("coin") && !changes.contains("reports"), "{changes}");
 }
 

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use orrery::model::ProcessNames;
 use orrery::program::parse_definition;
 use orrery::program_run;
 use orrery::scene::draw::display_list::{DrawItem, HitShape, HitTarget};
@@ -57,7 +58,7 @@ fn the_step_that_completes_a_quorum_shows_it_complete() {
     let shown = [tallies("pbft", "two-orders", 33, 1), tallies("pbft", "small-quorum", 67, 1)];
     assert!(shown[0].ends_with("seq 1: 3 of 4") && shown[1].ends_with("VIEW-CHANGE 1: 3 of 4"), "{shown:?}");
     assert_eq!(tallies("multi-paxos", "three-at-once", 14, 0), "slot 1: 2 of 3");
-    assert!(Watched::new("multi-paxos", "three-at-once").at(15, TALL).table.changes().is_empty());
+    assert!(Watched::new("multi-paxos", "three-at-once").at(15, TALL).table.changes(ProcessNames::LETTERS).is_empty());
     // This vote is for another value, so it ends the fast ballot without completing it.
     assert!(!tallies("paxos", "fast-majority", 7, 0).contains("value 2"));
 }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use orrery::faults::Fault;
-use orrery::model::ProcessId;
+use orrery::model::{ProcessId, ProcessNames};
 use orrery::paint::svg::{SvgOptions, svg};
 use orrery::program::parse_definition;
 use orrery::program_run;
@@ -52,7 +52,7 @@ fn a_step_shows_its_phase_its_message_and_what_it_changed() {
     for text in ["Ballot (2, C)", "Phase 1: Prepare", "PREPARE (2, C)", "acceptor", "was (1, A)"] {
         assert!(shown.contains(text), "{text} is missing from: {shown}");
     }
-    assert_eq!(picture.table.changes(), ["promised of B: (2, C), was (1, A)"]);
+    assert_eq!(picture.table.changes(ProcessNames::LETTERS), ["promised of B: (2, C), was (1, A)"]);
     let awaited: Vec<String> =
         picture.table.rows[2].cells.iter().flat_map(|cell| &cell.awaited).map(ToString::to_string).collect();
     assert_eq!(awaited.len(), 2, "both promises are in flight");
@@ -162,19 +162,6 @@ fn several_moments_show_the_terms_of_figure_8() {
     for text in ["(a) Step 45.", "(b) Step 61.", "(c) Step 81.", "term 1 x=2", "term 2 x=3", "crashed"] {
         assert!(shown.contains(text), "{text} is missing from: {shown}");
     }
-}
-
-#[test]
-fn the_names_of_the_run_that_was_shown_last_do_not_leak_into_another() {
-    let run = Watched::new("paxos", "two-proposers");
-    let (picture, headline) = (run.at(8, LAPTOP).list, narration(&run.recording, 8).headline);
-    orrery::model::name_processes(["alice", "bob", "carol"].map(str::to_owned).into());
-    let again = Watched::new("paxos", "two-proposers");
-    assert_eq!(
-        (texts(&again.at(8, LAPTOP).list), narration(&again.recording, 8).headline),
-        (texts(&picture), headline)
-    );
-    assert_eq!(orrery::model::ProcessId(0).to_string(), "alice");
 }
 
 /// Where nothing is planned ahead, an event appears beside its process and glides away without a leap.

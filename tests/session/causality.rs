@@ -162,7 +162,7 @@ fn global_states_are_counted_and_drawn() {
     assert_eq!(view.path.last(), Some(&(view.lattice.len() - 1)));
     assert!(view.sentences[0].contains(&format!("{} global states", view.lattice.len())), "{:?}", view.sentences);
     let history = session.recording().causal_order();
-    let list = lattice(&history, &view.lattice, &view.path, &view.broken);
+    let list = lattice(&history, &view.lattice, &view.path, &view.broken, session.names());
     for place in 0..view.lattice.len() as u32 {
         let says = list.label(HitTarget::Handle(place)).expect("every state can be pointed at");
         assert_eq!(says.contains("the run passed through this state"), view.path.contains(&(place as usize)), "{says}");

@@ -15,7 +15,6 @@ use orrery::session::{
     SetupMessage,
 };
 use orrery::sim::{Action, DeliveryStatus, LivenessProgress, ProcessStatus, Step, World};
-use orrery_core::internal::with_process_names;
 use orrery_scene::internal::{ColumnChoice, Outline, outcome_of_move};
 
 use super::predictions::{achieved_at, prediction};
@@ -185,7 +184,7 @@ fn check_move(session: &mut Session, change: Input) -> (Vec<&'static str>, Vec<S
         if view.context_line.starts_with("Counterexample") || session.run.branch == 0 && moved == 1 {
             continue;
         }
-        let (kind, is_true) = with_process_names(recording.process_names(), || judge(&view.sentence, session, moved));
+        let (kind, is_true) = judge(&view.sentence, session, moved);
         let second_line = match event == end {
             true => outcome_of_move(recording, moved, end).1,
             false => outline.news(event).map(|news| news.reason.clone()).unwrap_or_default(),

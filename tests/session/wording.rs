@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use orrery::catalog::{self, CatalogEntry};
 use orrery::lesson::{Exercise, Lessons, Setup, Task, TaskStatus, Work, shipped_challenges};
+use orrery::model::ProcessNames;
 use orrery::question::{Event, GivenAnswer, GradedAnswer, Measure, Question, Questions};
 use orrery::sim::{DynAlgorithm, Plan};
 use orrery::trace::{Decision, Recording};
@@ -199,8 +200,8 @@ fn saved_patterns_still_match_text_and_only_they_notice_rewording() {
 #[test]
 fn a_name_may_have_parentheses() {
     for name in ["decide(v)", "commit (fast path)", "done()"] {
-        assert!(IndicationPattern::parse(name).matches(name, &[]), "{name}");
-        assert!(!IndicationPattern::parse(name).matches("decide(w)", &[]), "{name}");
+        assert!(IndicationPattern::parse(name).matches(name, &[], ProcessNames::LETTERS), "{name}");
+        assert!(!IndicationPattern::parse(name).matches("decide(w)", &[], ProcessNames::LETTERS), "{name}");
     }
 }
 

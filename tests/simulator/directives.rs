@@ -6,7 +6,7 @@ use orrery::catalog;
 use orrery::check::{CheckRequest, SchedulingMode, SearchGoal, SearchLimits, SearchOrder, StagedCheck};
 use orrery::document::{self, Document};
 use orrery::faults::{Fault, When};
-use orrery::model::{ProcessId, Time};
+use orrery::model::{ProcessId, ProcessNames, Time};
 use orrery::scene::words::sentence;
 use orrery::sim::prelude::{A, B, C};
 use orrery::sim::{Action, DeliveryStatus, EventKind, Plan, PropertyStatus, World, flags};
@@ -53,7 +53,7 @@ fn the_saved_form_of_a_directive_never_changes() {
         (241, 7 << 29 | 2, "B chooses option 3 when it starts"),
     ] {
         let action: Action = serde_json::from_value(saved(B, offer, argument)).unwrap();
-        assert_eq!(action.directive().unwrap().to_string(), clause);
+        assert_eq!(action.directive().unwrap().to_text(ProcessNames::LETTERS), clause);
         assert_eq!(serde_json::to_value(&action).unwrap(), saved(B, offer, argument));
     }
 }

@@ -61,8 +61,8 @@ pub fn faults(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, s
     let all_text: String = words.iter().flat_map(|word| word.text.chars()).filter(|letter| *letter != ' ').collect();
     let is_written = |text: &str| all_text.contains(&text.replace(' ', ""));
     // With nine lanes there is only room for the name. That is enough where it says the role, as “Client 3” does.
-    let names = input.recording.algorithm().process_names().filter(|names| names.len() >= 9);
-    let name_says_role = |process: usize| names.as_ref().is_some_and(|names| is_written(&names[process]));
+    let names = input.names().0;
+    let name_says_role = |process: usize| names.len() >= 9 && is_written(&names[process]);
     let rows = picture.table.rows.iter().filter(|row| !name_says_role(row.process.index()));
     for row in rows.filter(|row| row.role.is_empty() || !is_written(&row.role)) {
         faults.push(format!("the role “{}” is missing or cut", row.role));

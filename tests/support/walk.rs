@@ -9,12 +9,10 @@ use std::any::{Any, type_name_of_val};
 use std::collections::BTreeMap;
 use std::num::NonZero;
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::rc::Rc;
 use std::sync::{Arc, Mutex};
 use std::thread;
 
 use orrery::catalog::CatalogEntry;
-use orrery_core::internal::with_process_names;
 
 use super::catalog_entries::{entries, is_whole_catalog};
 use super::tools::say_skipped;
@@ -203,8 +201,7 @@ fn attempt_each<P: Piece, T>(entry: &CatalogEntry, pieces: &[P], check: impl Fn(
 
 /// What the function returns, or the message with which it panics.
 fn attempt<T>(function: impl FnOnce() -> T) -> Result<T, String> {
-    // A session leaves the names of its processes behind, and the next check must not see them.
-    with_process_names(Rc::from([]), || catch_unwind(AssertUnwindSafe(function))).map_err(message_of)
+    catch_unwind(AssertUnwindSafe(function)).map_err(message_of)
 }
 
 fn message_of(panic: Box<dyn Any + Send>) -> String {

@@ -28,7 +28,6 @@ pub use crate::measures::{
 pub use crate::model::argument::Argument;
 pub use crate::model::compact_sort::compact_sort;
 pub use crate::model::hash_wrappers::SafetyOnly;
-pub use crate::model::id::with_process_names;
 pub use crate::model::process_parts::{MAX_CELLS, PartForm, PartsData, ProcessPart, pips};
 pub use crate::model::range_set::ranges_of;
 pub use crate::model::shared_list::SharedList;

@@ -1,6 +1,5 @@
 //! Checks what a figure or a solution says about its run: the property that fails, variables, messages, and the time.
 
-use orrery_core::internal::with_process_names;
 use orrery_core::sim::read_time;
 
 use crate::fields::{Field, Fields};
@@ -86,7 +85,7 @@ fn check_variable(run: &Run, event: u32, fact: Field<'_>) -> Result<(), String> 
     let variable = variables.iter().find(|variable| variable.name == name);
     let variable = variable.ok_or_else(|| unknown("variable", name, variables.iter().map(|variable| variable.name)))?;
 
-    let value = with_process_names(run.recording.process_names(), || variable.value.to_string());
+    let value = variable.value.to_text(run.recording.names());
     if value == fact.value {
         Ok(())
     } else {

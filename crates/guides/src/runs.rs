@@ -5,7 +5,6 @@ use std::rc::Rc;
 use orrery_app::command::DescribedRun;
 use orrery_app::document::{self, Document};
 use orrery_atlas::catalog;
-use orrery_core::model::name_processes;
 use orrery_core::sim::PropertyStatus;
 use orrery_core::trace::Recording;
 
@@ -50,7 +49,6 @@ impl Run {
         let replayed = document.replay().map_err(|error| error.to_string())?;
         let mut recording = replayed.branches.get(document.view.branch as usize).recording.clone();
         recording.record_to(events);
-        name_processes(recording.process_names());
         Ok(Run { document, recording })
     }
 

@@ -190,7 +190,7 @@ impl Component for Picture {
                 if self.shows_variables {
                     { variables(&variable_table(session), session.playback.event, &ctx.props().dispatch) }
                 } else {
-                    { hidden_table(&spoken_state(session)) }
+                    { hidden_table(&spoken_state(session), session.names()) }
                 }
             </div>
         }

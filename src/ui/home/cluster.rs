@@ -121,7 +121,7 @@ impl Component for Cluster {
                     <p>{ format!("{}, {}", session.card().name, speed_text(speed(session))) }</p>
                     <a class="onward" href={format!("?algorithm={ALGORITHM}&page=playground")} onclick={open}>{ "Open in the playground" }</a>
                 </div>
-                { hidden_table(&spoken_state(session)) }
+                { hidden_table(&spoken_state(session), session.names()) }
             </section>
         }
     }

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::model::ProcessNames;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::lesson::idea::guides_of_lesson;
 use crate::session::{BeatView, BlankView, CutRow, ExerciseView, Input, LessonMessage, Phase, Session};
@@ -46,11 +47,11 @@ pub fn lesson_strip(session: &Session, dispatch: &Callback<Input>) -> Html {
     }
 }
 
-pub(super) fn exercise(beat: &BeatView, dispatch: &Callback<Input>) -> Html {
+pub(super) fn exercise(beat: &BeatView, dispatch: &Callback<Input>, names: ProcessNames<'_>) -> Html {
     match &beat.exercise {
         // These are answered beside the heading, or in the picture.
         ExerciseView::Answer | ExerciseView::Act { .. } => html! {},
-        ExerciseView::Cut { rows, sum } => cut_exercise(rows, sum.as_ref(), beat.phase == Phase::Open, dispatch),
+        ExerciseView::Cut { rows, sum } => cut_exercise(rows, sum.as_ref(), beat.phase == Phase::Open, dispatch, names),
         ExerciseView::Fill(blanks) => blanks_exercise(blanks, beat.phase == Phase::Open, dispatch),
     }
 }
@@ -62,15 +63,16 @@ fn cut_exercise(
     sum: Option<&(String, i64, i64)>,
     is_editable: bool,
     dispatch: &Callback<Input>,
+    names: ProcessNames<'_>,
 ) -> Html {
     let row = |row: &CutRow| {
         let CutRow { process, inside: events_in_cut, of, .. } = *row;
         let on_move_to = |events_in_cut: u32| on_click_send(dispatch, LessonMessage::Cut(process, events_in_cut));
-        let earlier_label = format!("Move the cut one event earlier at {process}");
-        let later_label = format!("Move the cut one event later at {process}");
+        let earlier_label = format!("Move the cut one event earlier at {}", names.of(process));
+        let later_label = format!("Move the cut one event later at {}", names.of(process));
         html! {
             <tr>
-                <th scope="row">{ process.to_string() }</th>
+                <th scope="row">{ names.of(process).to_string() }</th>
                 <td class="lesson-moves">
                     <button type="button" class="boxed" aria-label={earlier_label} disabled={!is_editable || events_in_cut <= 1} onclick={on_move_to(events_in_cut.saturating_sub(1))}>{ icon(GlyphKind::IconPrev) }</button>
                     <button type="button" class="boxed" aria-label={later_label} disabled={!is_editable || events_in_cut >= of} onclick={on_move_to(events_in_cut + 1)}>{ icon(GlyphKind::IconNext) }</button>

@@ -27,7 +27,7 @@ pub fn lesson_parts(session: &Session, dispatch: &Callback<Input>) -> Option<Wat
         _ if session.view.presenting.is_some() => None,
         ExerciseView::Answer => None,
         ExerciseView::Act { faults, .. } => Some(task_status(session, &beat, *faults, dispatch)),
-        _ => Some(html! { <div class="lesson-work">{ exercise(&beat, dispatch) }</div> }),
+        _ => Some(html! { <div class="lesson-work">{ exercise(&beat, dispatch, session.names()) }</div> }),
     };
     let is_stepping = text.verdict.is_none() && matches!(beat.exercise, ExerciseView::Act { .. });
     Some(WatchParts {

@@ -82,7 +82,7 @@ pub fn page(app: &App, link: &Scope<App>, dispatch: &Callback<Input>) -> (Html, 
         // No one could follow a sentence for each step that goes by.
         _ if shown.playback.playing => String::new(),
         text if text.is_empty() => text,
-        text => state.changes().iter().fold(text, |text, change| format!("{text} {change}.")),
+        text => state.changes(shown.names()).iter().fold(text, |text, change| format!("{text} {change}.")),
     };
     // The canvas must survive every render, so each optional part around it is an `if`, which keeps its place.
     // The top bar comes late so that Tab reaches the question first; `static/run-page.css` moves it to the top.
@@ -103,13 +103,13 @@ pub fn page(app: &App, link: &Scope<App>, dispatch: &Callback<Input>) -> (Html, 
                         <canvas ref={canvas.clone()} role="img" aria-label={format!("{} up to the current step", shown.card().name)} aria-describedby={sheet::DESCRIPTION_ID}
                             onpointerdown={link.callback(AppMessage::PicturePress)} onwheel={link.callback(AppMessage::PictureWheel)}
                             onpointermove={link.callback(AppMessage::PictureMove)} onclick={link.callback(AppMessage::PictureClick)} onpointerleave={link.callback(|_| AppMessage::PointerLeave)} />
-                        if let Some(question) = &question { { answers::cut_handles(question, dispatch) } }
+                        if let Some(question) = &question { { answers::cut_handles(question, dispatch, shown.names()) } }
                         { marks::container(link.callback(|_| AppMessage::PictureFocus), dispatch) }
                     </div>
                     if let Some(watching) = tools::watching() { { (watching.picture_switch)(session.calm_run(), dispatch) } }
                     if let Some(drawer) = tools::drawer() { { (drawer.timeline_controls)(session.calm_run(), dispatch) } }
                     <p id={sheet::DESCRIPTION_ID} hidden=true></p>
-                    { state::hidden_table(&state) }
+                    { state::hidden_table(&state, shown.names()) }
                     if let Some(card) = question.as_ref().and_then(|question| vote::vote_card(question, dispatch)) { { card } }
                     <div class="tooltip" ref={tooltip.clone()} aria-hidden="true"></div>
                 </div>

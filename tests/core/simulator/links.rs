@@ -9,7 +9,7 @@ use orrery::links::{
     CutPolicy, DelayDistribution, FlapSchedule, LinkAbstraction, LinkOverride, LinkStack, MAX_DELAY, Network, PRESETS,
     TimingModel,
 };
-use orrery::model::{Card, LinkGuarantee, MILLISECOND, MessageId, ProcessId, SECOND, Synchrony, Time};
+use orrery::model::{Card, LinkGuarantee, MILLISECOND, MessageId, ProcessId, ProcessNames, SECOND, Synchrony, Time};
 use orrery::sim::{Action, DeliveryStatus, Plan, Refusal, UnmetAssumption};
 
 const A: ProcessId = ProcessId(0);
@@ -380,7 +380,7 @@ fn contradictions_are_explained_before_the_run() {
 fn shortfalls_are_said_and_allowed() {
     let short = |plan: &Plan| -> Vec<String> {
         assert_eq!(plan.validate(&CARD), Ok(()));
-        plan.unmet_assumptions(&CARD).iter().map(UnmetAssumption::to_string).collect()
+        plan.unmet_assumptions(&CARD, ProcessNames::LETTERS).iter().map(UnmetAssumption::to_string).collect()
     };
     let network = |id| Network::preset(id).expect("it is listed");
     // A bounded law that loses nothing is a synchronous system without being told.
@@ -429,9 +429,12 @@ fn shortfalls_are_said_and_allowed() {
     // Whoever assumes less lacks less.
     let easy = Card { timing: Synchrony::Asynchronous, links: LinkGuarantee::FairLoss, ..CARD };
     for preset in PRESETS {
-        assert_eq!(plan().network(preset.network).unmet_assumptions(&easy), []);
+        assert_eq!(plan().network(preset.network).unmet_assumptions(&easy, ProcessNames::LETTERS), []);
     }
-    assert_eq!(plan().network(Network { loss: 1_000, ..constant(1) }).unmet_assumptions(&easy).len(), 1);
+    assert_eq!(
+        plan().network(Network { loss: 1_000, ..constant(1) }).unmet_assumptions(&easy, ProcessNames::LETTERS).len(),
+        1
+    );
 }
 
 /// A network that does everything that a fair-loss link may do.

@@ -6,7 +6,7 @@ use crate::program::Definition;
 use orrery_scene::internal::{MessageContents, SentBatch};
 use serde::ser::{Serialize, SerializeMap, Serializer};
 
-use crate::model::Value;
+use crate::model::{ProcessNames, Time, Value};
 use crate::sim::{DynAlgorithm, DynValue, Effect, Step};
 
 /// A line of text cuts a value that is longer than this. JSON has all of it.
@@ -14,25 +14,42 @@ const MAX_VALUE_CHARS: usize = 48;
 
 /// The fields of a message, in the order in which they are declared.
 #[derive(Clone, PartialEq)]
-pub struct Fields(pub Vec<(&'static str, Value)>);
+pub struct Fields(Vec<Field>);
+
+#[derive(Clone, PartialEq)]
+struct Field {
+    name: &'static str,
+    text: String,
+    json: serde_json::Value,
+    /// The value, if it is a time.
+    time: Option<Time>,
+}
 
 impl Fields {
+    pub fn new(values: Vec<(&'static str, Value)>, names: ProcessNames<'_>) -> Fields {
+        let field = |(name, value): (&'static str, Value)| {
+            let time = if let Value::Time(time) = value { Some(time) } else { None };
+            Field { name, text: value.to_text(names), json: json_of(&value, names), time }
+        };
+        Fields(values.into_iter().map(field).collect())
+    }
+
     /// The fields as a sentence shows them, if there are any.
     pub fn contents(&self) -> Option<MessageContents> {
         if self.0.is_empty() {
             return None;
         }
-        let values = self.0.iter().map(|(_, value)| value.to_string()).collect();
+        let values = self.0.iter().map(|field| field.text.clone()).collect();
         Some(MessageContents { text: self.to_string(), values })
     }
 
     /// Turns the times that Orrery inferred back into numbers, which is what scripts that read the JSON expect.
     pub fn restore_numbers(&mut self, program: &Definition, message: &str) {
-        for (name, value) in &mut self.0 {
-            if let Value::Time(time) = *value
-                && program.is_inferred_time(message, name)
+        for field in &mut self.0 {
+            if let Some(time) = field.time
+                && program.is_inferred_time(message, field.name)
             {
-                *value = Value::Number(i64::try_from(time.0).unwrap_or(i64::MAX));
+                field.json = time.0.into();
             }
         }
     }
@@ -59,7 +76,7 @@ impl SentMessage {
             Effect::Send { to, message, kind, .. } => Some(SentMessage {
                 message: algorithm.kinds().get(usize::from(*kind))?.name.to_owned(),
                 kind: *kind,
-                to: to.to_string(),
+                to: algorithm.names().of(to).to_string(),
                 fields: fields(&**message),
             }),
             _ => None,
@@ -81,12 +98,9 @@ pub fn batches(sent: &[SentMessage]) -> Vec<SentBatch> {
 
 impl fmt::Display for Fields {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let field = |(name, value): &(&str, Value)| {
-            let text = value.to_string();
-            match text.char_indices().nth(MAX_VALUE_CHARS) {
-                Some((end, _)) => format!("{name}={}…", &text[..end]),
-                None => format!("{name}={text}"),
-            }
+        let field = |Field { name, text, .. }: &Field| match text.char_indices().nth(MAX_VALUE_CHARS) {
+            Some((end, _)) => format!("{name}={}…", &text[..end]),
+            None => format!("{name}={text}"),
         };
         write!(f, "({})", self.0.iter().map(field).collect::<Vec<_>>().join(", "))
     }
@@ -95,21 +109,21 @@ impl fmt::Display for Fields {
 impl Serialize for Fields {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let mut map = serializer.serialize_map(Some(self.0.len()))?;
-        for (name, value) in &self.0 {
-            map.serialize_entry(name, &json_of(value))?;
+        for field in &self.0 {
+            map.serialize_entry(field.name, &field.json)?;
         }
         map.end()
     }
 }
 
 /// Numbers, truth values, and lists keep their types. Everything else is text.
-fn json_of(value: &Value) -> serde_json::Value {
+fn json_of(value: &Value, names: ProcessNames<'_>) -> serde_json::Value {
     match value {
         Value::Nothing => serde_json::Value::Null,
         Value::Truth(truth) => (*truth).into(),
         Value::Number(number) => (*number).into(),
-        Value::List(values) => values.iter().map(json_of).collect(),
-        Value::Processes(processes) => processes.iter().map(ToString::to_string).collect(),
-        other => other.to_string().into(),
+        Value::List(values) => values.iter().map(|value| json_of(value, names)).collect(),
+        Value::Processes(processes) => names.of_each(processes).into(),
+        other => other.to_text(names).into(),
     }
 }

@@ -185,7 +185,12 @@ fn remarks(recording: &Recording, incident: &Incident, event: u32) -> impl Itera
             Some(Action::Request { offer, .. }) => recording.algorithm().offers().get(usize::from(*offer)),
             _ => None,
         };
-        format!("{}'s {} {}.", call.process, name.map_or("operation", |kind| kind.name), call.outcome)
+        format!(
+            "{}'s {} {}.",
+            recording.names().of(call.process),
+            name.map_or("operation", |kind| kind.name),
+            call.outcome
+        )
     });
     let turns = match incident.failure {
         Failure::TurnsFalse(turn) if turn == event => Some("turns false here and stays false"),

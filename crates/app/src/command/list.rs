@@ -3,10 +3,11 @@
 use std::io::Write;
 use std::rc::Rc;
 
-use orrery_core::internal::{arguments_of, arguments_text, with_process_names};
+use orrery_core::internal::{arguments_of, arguments_text};
 
 use crate::catalog::{self, CatalogEntry};
 use crate::document::Document;
+use crate::model::ProcessId;
 use crate::session::equivalent_program;
 use crate::sim::{DynAlgorithm, Plan, PropertyKind, RequestArgument, RequestKind};
 use serde::Serialize;
@@ -148,11 +149,13 @@ fn listing_of<'a>(Listed { algorithm, plan, scenarios }: &'a Listed) -> Algorith
         let is_shared = all.len() > 1 || all.iter().any(|it| it.first_process.is_some());
         let listed = all.iter().filter(|_| is_shared);
         let listed = listed.map(|it| Argument { name: it.name.clone(), default: it.default, min: it.min, max: it.max });
-        let example = with_process_names(algorithm.process_names().unwrap_or_default(), || {
-            let ranges: Vec<String> =
-                all.iter().map(|it| format!("{} to {}", it.text(it.min), it.text(it.max))).collect();
+        let example = {
+            let ranges: Vec<String> = all
+                .iter()
+                .map(|it| format!("{} to {}", it.text(it.min, algorithm.names()), it.text(it.max, algorithm.names())))
+                .collect();
             (arguments_text(&**algorithm, offer, kind.argument.map_or(0, |it| it.default)), ranges.join(", "))
-        });
+        };
         Request {
             name: kind.name.to_owned(),
             argument: kind.argument.map(argument),
@@ -178,7 +181,7 @@ fn listing_of<'a>(Listed { algorithm, plan, scenarios }: &'a Listed) -> Algorith
 fn write_listing(listing: &AlgorithmListing<'_>, listed: &Listed, out: &mut impl Write) -> Result<(), CommandError> {
     let AlgorithmListing { id, name, purpose, processes, .. } = listing;
     let (card, indications) = (listed.algorithm.card(), listed.algorithm.indication_signatures().join(", "));
-    let first = listed.algorithm.process_names().and_then(|names| names.first().cloned()).unwrap_or("A".to_owned());
+    let first = listed.algorithm.names().of(ProcessId(0));
     writeln!(out, "{id}: {name}\n  {purpose}")?;
     if let Some(file) = listing.program {
         writeln!(out, "  Editable program: {file}")?;

@@ -67,7 +67,7 @@ impl Narrator {
             scope: phases.scope.to_string(),
             phase: phases.current,
             key: self.keys.iter().find(|(key, _)| *key == event).map(|(_, label)| label.clone()),
-            changes: state_table(&input, &self.outline, &processes).changes(),
+            changes: state_table(&input, &self.outline, &processes).changes(self.recording.names()),
         }
     }
 }

@@ -17,7 +17,6 @@ use super::threads::thread_count;
 use super::watchdog::Watchdog;
 use super::{counterexample, serve, source};
 use crate::document::Document;
-use crate::model::{ProcessId, name_processes};
 use crate::session::FoundRun;
 use crate::session::analysis::check_options::MAX_BYTES;
 use crate::session::analysis::check_verdict::{Verdict, describe_no_violation, explored_lists};
@@ -44,14 +43,7 @@ pub fn check(
     out: &mut impl Write,
 ) -> Result<ExitOutcome, CommandError> {
     let entry = document.entry().map_err(|error| source::document_error(&options.plan.subject, error))?;
-    let names: Vec<String> = ProcessId::all(document.plan.processes).map(|process| process.to_string()).collect();
-    let main_thread = std::thread::current().id();
-    let build = move |plan: &Plan| {
-        if std::thread::current().id() != main_thread {
-            name_processes(names.as_slice().into());
-        }
-        entry.algorithm(plan)
-    };
+    let build = move |plan: &Plan| entry.algorithm(plan);
     let algorithm = build(&document.plan);
     let subject = Subject { build: Arc::new(build), ..plain_subject(entry, document, &properties) };
     let states = options.states.map_or(u64::MAX, u64::from);
@@ -86,9 +78,8 @@ pub fn check(
         )
     });
     counterexample::save(found.as_ref().map(|(_, document)| document), options.save.as_deref())?;
-    if let Some((finding, document)) = &found {
+    if let Some((_, document)) = &found {
         report.unsent = counterexample::unsent(document)?;
-        name_processes(finding.start.algorithm().process_names().unwrap_or_else(|| finding.plan.process_names()));
     }
     if options.json {
         if let Some((finding, document)) = &found {

@@ -247,10 +247,10 @@ fn warn_about_unplayed(document: &Document, is_played: &[bool]) {
 }
 
 fn variables(world: &World) -> Map<String, Map<&'static str, String>> {
-    let text = |variable: Variable| (variable.name, variable.value.to_string());
+    let text = |variable: Variable| (variable.name, variable.value.to_text(world.names()));
     let variables_of = |process| world.variables(process).into_iter().map(text).collect();
     ProcessId::all(world.plan().processes)
-        .map(|process: ProcessId| (process.to_string(), variables_of(process)))
+        .map(|process: ProcessId| (world.names().of(process).to_string(), variables_of(process)))
         .collect()
 }
 
@@ -267,11 +267,11 @@ pub fn event_record(walked: &WalkedEvent<'_>, narration: Option<NarratedStep>) -
     Event {
         n: walked.event,
         at_us: row.at.0,
-        process: row.at_process().map(|process| process.to_string()),
+        process: row.at_process().map(|process| walked.recording.names().of(process).to_string()),
         kind: row.kind.word(),
         message: message.map(|(kind, _, _)| kind.to_owned()),
-        from: message.map(|(_, from, _)| from.to_string()),
-        to: message.map(|(_, _, to)| to.to_string()),
+        from: message.map(|(_, from, _)| walked.recording.names().of(from).to_string()),
+        to: message.map(|(_, _, to)| walked.recording.names().of(to).to_string()),
         label: walked.executed_labels(),
         lamport: row.lamport,
         hybrid: walked.stamps.map(|stamps| (stamps.hybrid.latest, stamps.hybrid.count)),
@@ -353,7 +353,7 @@ impl Summary {
                     sentence::action(algorithm, &scripted.act),
                     script::when(algorithm, scripted.when)
                 );
-                Some(UnappliedEntry { entry, act, why: script::trouble(state, is_over)? })
+                Some(UnappliedEntry { entry, act, why: script::trouble(state, is_over, world.names())? })
             })
             .collect();
         let unmet = world.plan().all_unmet_assumptions(&**world.algorithm()).into_iter();
@@ -365,7 +365,7 @@ impl Summary {
 /// Event for people: number, time, process, kind, what happened, and the lines of the pseudocode.
 fn write_event_line(walked: &WalkedEvent<'_>, out: &mut impl Write) -> Result<(), CommandError> {
     let row = walked.row;
-    let process = row.at_process().map_or("–".to_owned(), |process| process.to_string());
+    let process = row.at_process().map_or("–".to_owned(), |process| walked.recording.names().of(process).to_string());
     let label = walked.executed_labels().map_or(String::new(), |label| format!("  [{label}]"));
     let (event, at, kind) = (walked.event, row.at.to_string(), row.kind.word());
     writeln!(out, "{event:>6}  {at:>9}  {process:<4} {kind:<9} {}{label}", walked.description_with_contents())?;
@@ -424,8 +424,10 @@ fn write_summary(
     // Read from the world, because the summary's map loses the order in which the variables are declared.
     for process in ProcessId::all(world.plan().processes).filter(|_| summary.states.is_some()) {
         let variables = world.variables(process).into_iter();
-        let items: Vec<String> = variables.map(|variable| format!("{} = {}", variable.name, variable.value)).collect();
-        writeln!(out, "state        {process}: {}", items.join(", "))?;
+        let items: Vec<String> = variables
+            .map(|variable| format!("{} = {}", variable.name, variable.value.to_text(world.names())))
+            .collect();
+        writeln!(out, "state        {}: {}", world.names().of(process), items.join(", "))?;
     }
     writeln!(out, "digest       {}", summary.digest)?;
     Ok(())

@@ -2,8 +2,6 @@
 
 use std::path::Path;
 
-use orrery_core::internal::with_process_names;
-
 use crate::catalog::CatalogEntry;
 use crate::document::read_script;
 use crate::faults::When;
@@ -24,12 +22,10 @@ pub fn add_entries(script_arguments: &[String], entry: &CatalogEntry, plan: &mut
         return Ok(());
     }
     let algorithm = entry.algorithm(plan);
-    let names = algorithm.process_names().unwrap_or_else(|| plan.process_names());
     for argument in script_arguments {
         let is_file = argument == STANDARD_INPUT || Path::new(argument).is_file();
         let text = if is_file { read_text(argument, MAX_SCRIPT_BYTES)? } else { argument.clone() };
-        let entries = with_process_names(names.clone(), || read_script(&text, &*algorithm, plan))
-            .map_err(CommandError::Script)?;
+        let entries = read_script(&text, &*algorithm, plan).map_err(CommandError::Script)?;
         entries.into_iter().for_each(|entry| insert_by_time(&mut plan.script, entry));
     }
     Ok(())

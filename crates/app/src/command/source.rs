@@ -9,7 +9,6 @@ use crate::document::{
     ReplayedDocument, Warning, open_exercise, open_inputs, open_native_input,
 };
 use crate::links::Network;
-use crate::model::name_processes;
 use crate::program::{ProgramError, SourceLocation, is_program};
 use crate::recorded::{RecordedError, UNKNOWN_FORMAT_ERROR};
 use crate::sim::{CURRENT_RULES, Plan, PlanError};
@@ -90,7 +89,6 @@ pub fn load_document(
     document.validate().map_err(|error| document_error(&options.subject, error))?;
     warn_about_program(&document.plan);
     let algorithm = entry.algorithm(&document.plan);
-    name_processes(algorithm.process_names().unwrap_or_else(|| document.plan.process_names()));
     for id in &document.plan.variants {
         if let Some(why) = algorithm.idle_variant(id, &document.plan) {
             print_stderr(&format!("orrery: the variant {id} has no effect here: {why}"));

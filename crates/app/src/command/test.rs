@@ -3,7 +3,7 @@
 use std::io::Write;
 use std::rc::Rc;
 
-use orrery_core::internal::{ProgramScenario, parts_of, with_process_names};
+use orrery_core::internal::{ProgramScenario, parts_of};
 
 use super::error::CommandError;
 use super::files::display_name;
@@ -38,8 +38,7 @@ pub fn test(path: &str, out: &mut impl Write) -> Result<ExitOutcome, CommandErro
         let declared = scenario.questions.iter().filter(|_| !report.is_cut_short);
         let questions = questions_of(scenario, algorithm.clone());
         for (question, declared) in questions.iter().zip(declared) {
-            let names = algorithm.process_names().unwrap_or_default();
-            match with_process_names(names, || test_question(question, entry, scenario, &scenarios)) {
+            match test_question(question, entry, scenario, &scenarios) {
                 Ok(detail) => details.push(detail),
                 Err(problem) => errors.push(format!("line {}: {problem}", declared.line)),
             }

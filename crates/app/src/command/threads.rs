@@ -5,7 +5,6 @@ use std::num::NonZero;
 use orrery_core::internal::{MAX_SEARCH_THREADS, SearchThreads};
 
 use crate::document::Document;
-use crate::model::{ProcessId, name_processes};
 use crate::sim::World;
 
 /// Reads the value of `--threads`.
@@ -26,10 +25,6 @@ pub fn search_threads(
     first_world: impl Fn(&Document) -> Option<World> + Send + Sync + 'static,
 ) -> SearchThreads {
     let count = thread_count(requested);
-    let names: Vec<String> = ProcessId::all(document.plan.processes).map(|process| process.to_string()).collect();
     let document = document.clone();
-    SearchThreads::new(count, move || {
-        name_processes(names.as_slice().into());
-        first_world(&document)
-    })
+    SearchThreads::new(count, move || first_world(&document))
 }

@@ -160,13 +160,15 @@ impl WalkedEvent<'_> {
 
     /// The fields of the event's message, if it has one.
     pub fn fields(&self) -> Option<Fields> {
-        self.payload.map(|payload| Fields(self.recording.algorithm().fields(payload)))
+        self.payload.map(|payload| Fields::new(self.recording.algorithm().fields(payload), self.recording.names()))
     }
 
     /// The messages that the event's process sent.
     pub fn sent(&self) -> Vec<SentMessage> {
         let algorithm = &**self.recording.algorithm();
-        SentMessage::all(algorithm, self.step, &|message| Fields(algorithm.fields(message)))
+        SentMessage::all(algorithm, self.step, &|message| {
+            Fields::new(algorithm.fields(message), self.recording.names())
+        })
     }
 
     /// The fields of a message for a sentence. Those of the user's own program are written as they were typed.
@@ -175,7 +177,10 @@ impl WalkedEvent<'_> {
         let plan = self.recording.plan();
         // A link layer has fields of its own, which the shown ones leave out.
         let is_typed = plan.program.is_some() && message.as_any().is::<TaggedValues>();
-        Fields(if is_typed { algorithm.shown_fields(message) } else { algorithm.fields(message) })
+        Fields::new(
+            if is_typed { algorithm.shown_fields(message) } else { algorithm.fields(message) },
+            self.recording.names(),
+        )
     }
 
     /// The sentence about the event. A recording doesn't keep the keys of timers, so the walker adds them.
@@ -214,7 +219,7 @@ impl WalkedEvent<'_> {
         // For a recorded run the sentence contains the indications already.
         if self.recording.algorithm().recorded().is_none() {
             for (process, _, sentence) in self.indications() {
-                detail.push_str(&format!(" {process} {sentence}."));
+                detail.push_str(&format!(" {} {sentence}.", self.recording.names().of(process)));
             }
         }
         detail

@@ -1,7 +1,5 @@
 //! The pages of one slide of a lecture, whatever it shows.
 
-use orrery_core::internal::with_process_names;
-
 use super::page::{Page, centered, framed_pages};
 use super::text::TextSlide;
 use super::{charts, comparison, lab, run};
@@ -53,8 +51,7 @@ pub enum SlideJob {
 impl SlideJob {
     /// Begins to draw a slide, which has this name in the lecture's list.
     pub fn start(step: &LectureStep, name: &str, materials: Materials<'_>, extent: Extent) -> SlideJob {
-        // Opening a run renames the processes, and the session's own run must get its names back.
-        let job = with_process_names(Default::default(), || SlideJob::try_start(step, name, materials, extent));
+        let job = SlideJob::try_start(step, name, materials, extent);
         job.unwrap_or_else(|reason| {
             let reason = shortened(&reason);
             let page = TextSlide { lead: name, title: "This slide couldn't be drawn.", body: &reason }.page();
@@ -98,13 +95,13 @@ impl SlideJob {
     pub fn advance(self) -> Result<SlidePages, SlideJob> {
         match self {
             SlideJob::Done(pages) => Ok(pages),
-            SlideJob::Charts { title, mut viewer } => with_process_names(Default::default(), || {
+            SlideJob::Charts { title, mut viewer } => {
                 if !viewer.has_own_work() {
                     return Ok(charts::pages(&title, &viewer).into());
                 }
                 viewer.work();
                 Err(SlideJob::Charts { title, viewer })
-            }),
+            }
         }
     }
 }

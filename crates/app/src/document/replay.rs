@@ -49,7 +49,7 @@ impl Document {
             for (decision, reason) in
                 replayed.recording.refused().iter().filter(|(decision, _)| is_after_fork(decision.after))
             {
-                let (after, reason) = (decision.after, reason.to_string());
+                let (after, reason) = (decision.after, reason.to_text(replayed.recording.names()));
                 warnings.push(Warning::Refused { branch: name(), after, why: reason });
             }
             let last_event = replayed.recording.last();

@@ -120,7 +120,7 @@ impl BlankSource {
                 let past = causal_order.past(causal_order.point(event)?);
                 Some(causal_order.vector(&past).to_string())
             }
-            BlankSource::Variable(variable) => variable.read(run, stop).map(|value| value.to_string()),
+            BlankSource::Variable(variable) => variable.read(run, stop).map(|value| value.to_text(run.names())),
             BlankSource::Number(measure) => measure.read(run, stop).map(|number| number.to_string()),
         }
     }

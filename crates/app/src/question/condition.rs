@@ -87,7 +87,7 @@ impl Judge {
             Condition::State(state) => self.eval_property(state),
             Condition::Shows { of: shown_variable, text } => {
                 let (value, event) = self.eval_variable(shown_variable)?;
-                contains_phrase(&value.to_string(), text).then(|| ConditionEvidence::at_event(event))
+                contains_phrase(&value.to_text(self.run.names()), text).then(|| ConditionEvidence::at_event(event))
             }
             Condition::Who { event, is: expected } => {
                 let (matching, events) = self.matching_processes(event);

@@ -133,7 +133,10 @@ impl Pattern {
     /// The fields of the event's last matching indication. Those of a lower layer aren't recorded.
     pub(super) fn indicated_fields(&self, run: &Recording, event: u32) -> Option<Vec<(&'static str, Value)>> {
         given_indications(run, event).into_iter().rev().find_map(|GivenIndication { name, sentence, fields }| {
-            let matches = self.says.as_deref().is_none_or(|says| IndicationPattern::parse(says).matches(name, &fields))
+            let matches = self
+                .says
+                .as_deref()
+                .is_none_or(|says| IndicationPattern::parse(says).matches(name, &fields, run.names()))
                 && self.text.as_deref().is_none_or(|text| contains_phrase(&sentence, text));
             matches.then_some(fields)
         })

@@ -194,7 +194,7 @@ impl Judge {
         let mut text = pieces.next().unwrap_or_default().to_owned();
         for piece in pieces {
             let (name, rest) = piece.split_once('}')?;
-            text.push_str(&self.variable_at(event, process?, name)?.to_string());
+            text.push_str(&self.variable_at(event, process?, name)?.to_text(self.run.names()));
             text.push_str(rest);
         }
         Some(text)
@@ -221,10 +221,14 @@ impl Judge {
             [GivenAnswer::Number(number)] => return format!("In this run, the answer is {number}."),
             values => {
                 let describe = |given: &GivenAnswer| match given {
-                    GivenAnswer::Process(process) => vec![process.to_string()],
-                    GivenAnswer::Order(order) => order.iter().map(ToString::to_string).collect(),
+                    GivenAnswer::Process(process) => vec![self.run.names().of(process).to_string()],
+                    GivenAnswer::Order(order) => self.run.names().of_each(order),
                     GivenAnswer::Message(message) => {
-                        vec![format!("the message from {} to {}", message.from, message.to)]
+                        vec![format!(
+                            "the message from {} to {}",
+                            self.run.names().of(message.from),
+                            self.run.names().of(message.to)
+                        )]
                     }
                     _ => Vec::new(),
                 };
@@ -238,7 +242,7 @@ impl Judge {
         if let (Some(process), Some((_, sentence))) =
             (process, event.and_then(|event| indications_at(&self.run, event).pop()))
         {
-            return format!("In this run, {process} {sentence}.");
+            return format!("In this run, {} {sentence}.", self.run.names().of(process));
         }
         match right_indices.first().and_then(|index| question.answers.get(usize::from(*index))) {
             Some(answer) => format!("In this run, the answer is “{}”.", answer.text),

@@ -215,7 +215,10 @@ impl Judge {
         let values: Vec<Value> = candidates.filter_map(|process| variable_value(&world, process, name)).collect();
         let min_count = usize::from((*processes).max(1));
         match text {
-            Some(text) => values.iter().filter(|value| contains_phrase(&value.to_string(), text)).count() >= min_count,
+            Some(text) => {
+                values.iter().filter(|value| contains_phrase(&value.to_text(self.run.names()), text)).count()
+                    >= min_count
+            }
             None => values
                 .iter()
                 .any(|one| *one != Value::Nothing && values.iter().filter(|other| *other == one).count() >= min_count),

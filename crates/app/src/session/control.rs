@@ -126,12 +126,12 @@ impl From<&FieldView> for Setting {
                 }
             }
             (FieldControl::Many(processes), _) => {
-                let toggles = processes.iter().map(|&(process, is_chosen)| {
+                let toggles = processes.iter().map(|&(process, ref name, is_chosen)| {
                     let message = match id {
                         FieldId::To => set(FieldId::Receiver(process), "1"),
                         _ => SelectionMessage::ToggleGroup(process).into(),
                     };
-                    Choice { value: process.0.to_string(), name: process.to_string(), is_chosen, message }
+                    Choice { value: process.0.to_string(), name: name.clone(), is_chosen, message }
                 });
                 Control::Toggles(toggles.collect())
             }

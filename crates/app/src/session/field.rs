@@ -3,7 +3,7 @@
 //! Every form is a list of fields that the session fills and reads; `ui/widgets/fields.rs` draws any such list.
 
 use crate::links::CutPolicy;
-use crate::model::ProcessId;
+use crate::model::{ProcessId, ProcessNames};
 use crate::session::message::{FieldId, Input};
 
 /// Control of a field, with its value.
@@ -13,8 +13,8 @@ pub enum FieldControl {
     Number { value: String, fraction: bool },
     /// Choice among options, each by value and name, and the chosen value.
     Choice { options: Vec<(String, String)>, chosen: String },
-    /// Multiple choice: each process, and whether it is ticked.
-    Many(Vec<(ProcessId, bool)>),
+    /// Multiple choice: each process, its name, and whether it is ticked.
+    Many(Vec<(ProcessId, String, bool)>),
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -83,8 +83,8 @@ pub(in crate::session) fn to_strings(names: &[&str]) -> Vec<String> {
 }
 
 /// The names of the processes, in their order.
-pub(in crate::session) fn process_names(process_count: u16) -> Vec<String> {
-    ProcessId::all(process_count).map(|process| process.to_string()).collect()
+pub(in crate::session) fn process_names(process_count: u16, names: ProcessNames<'_>) -> Vec<String> {
+    names.of_each(ProcessId::all(process_count))
 }
 
 /// Text of a fixed-point `value` with `decimals` digits after the point, without trailing zeros.

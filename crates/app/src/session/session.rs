@@ -4,7 +4,6 @@ use std::cell::Cell;
 use std::ops::{Deref, DerefMut};
 
 use crate::catalog::{self, CatalogEntry};
-use crate::model::name_processes;
 use crate::question::QuestionRef;
 use crate::session::analysis::check_panel::CheckPanel;
 use crate::session::analysis::history::HistoryPanel;
@@ -82,7 +81,6 @@ impl DerefMut for Session {
 
 impl From<Shown> for Session {
     fn from(shown: Shown) -> Session {
-        name_processes(shown.recording().process_names());
         Session {
             lens_view: None,
             visible_past: None,

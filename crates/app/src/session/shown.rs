@@ -7,7 +7,7 @@ use orrery_core::internal::PlaygroundSection;
 
 use crate::catalog::{self, CatalogEntry};
 use crate::explore::Glossary;
-use crate::model::{CardOf, Map};
+use crate::model::{CardOf, Map, ProcessNames};
 use crate::question::Questions;
 use crate::scene::input::causal_overlay::CausalOverlay;
 use crate::session::ViewingHistory;
@@ -224,6 +224,10 @@ impl Shown {
 
     pub fn recording(&self) -> &Recording {
         &self.run.branches.get(self.run.branch).recording
+    }
+
+    pub fn names(&self) -> ProcessNames<'_> {
+        self.recording().names()
     }
 
     /// Card of the shown algorithm. That of a program is made of its text, so it is not the one in the catalogue.

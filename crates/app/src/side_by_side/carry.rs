@@ -114,7 +114,7 @@ impl Translator<'_> {
         for (index, range) in arguments_of(self.to, offer).iter().enumerate() {
             let value = given.get(index).map_or(range.default, |given| given.value_in(argument));
             if !(range.min..=range.max).contains(&value) {
-                let (min, max) = (range.text(range.min), range.text(range.max));
+                let (min, max) = (range.text(range.min, self.from.names()), range.text(range.max, self.from.names()));
                 return Err(format!("“{name}” only takes values from {min} to {max}"));
             }
             number = range.set_in(number, value);
@@ -147,7 +147,7 @@ impl Translator<'_> {
 
     fn require_processes(&self, processes: &[ProcessId]) -> Result<(), String> {
         match processes.iter().find(|process| process.0 >= self.process_count) {
-            Some(missing) => Err(format!("process {missing} doesn’t exist in that run")),
+            Some(missing) => Err(format!("process {} doesn’t exist in that run", self.from.names().of(missing))),
             None => Ok(()),
         }
     }

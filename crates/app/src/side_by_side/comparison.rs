@@ -1,8 +1,5 @@
 //! Two recorded runs, and the steps that take them forward together.
 
-use std::fmt::Display;
-
-use orrery_core::internal::with_process_names;
 use orrery_scene::internal::{Screen, SharedClock, StackedPicture, key_steps, stacked_runs};
 
 use super::builtin::Builtin;
@@ -169,7 +166,7 @@ impl Comparison {
             let action = sentence::action_in_plan(&**run.algorithm(), run.plan(), &Action::Fault(fault.clone()));
             format!("{action} at {at}")
         };
-        with_process_names(run.process_names(), || self.recipe.faults.iter().map(describe).collect())
+        self.recipe.faults.iter().map(describe).collect()
     }
 
     /// What either algorithm assumes, but doesn't get in this comparison.
@@ -178,7 +175,7 @@ impl Comparison {
         for Side { recording, .. } in &self.sides {
             for assumption in recording.unmet_assumptions() {
                 let name = recording.algorithm().card().name;
-                let sentence = with_process_names(recording.process_names(), || format!("{name} {assumption}."));
+                let sentence = format!("{name} {assumption}.");
                 sentences.extend((!sentences.contains(&sentence)).then_some(sentence));
             }
         }
@@ -188,11 +185,13 @@ impl Comparison {
 
 fn refused_entries(run: &Recording, last: u32) -> Vec<(ScriptEntry, String)> {
     let refused = |(entry, status): (&ScriptEntry, ScriptEntryStatus)| match status {
-        ScriptEntryStatus::Refused { event, refusal } if event <= last => Some((entry.clone(), refusal.to_string())),
+        ScriptEntryStatus::Refused { event, refusal } if event <= last => {
+            Some((entry.clone(), refusal.to_text(run.names())))
+        }
         _ => None,
     };
     let entries = run.plan().script.iter().zip(run.head().script_status());
-    with_process_names(run.process_names(), || entries.filter_map(refused).collect())
+    entries.filter_map(refused).collect()
 }
 
 /// A sentence for each request or fault that a run was given, but that didn't happen in it.
@@ -200,20 +199,18 @@ fn script_notes(runs: &[Recording; 2], lasts: [u32; 2], refused: &[Vec<(ScriptEn
     let mut notes = Vec::new();
     for (side, ordinal) in ["first", "second"].into_iter().enumerate() {
         let (run, algorithm) = (&runs[side], &**runs[side].algorithm());
-        let mut note = |action: &Action, when: When, reason: &dyn Display| {
-            notes.push(with_process_names(run.process_names(), || {
-                let action = sentence::action_in_plan(algorithm, run.plan(), action);
-                let when = script::when(algorithm, when);
-                format!("In the {ordinal} run, “{action}” ({when}) doesn’t happen because {reason}.")
-            }));
+        let mut note = |action: &Action, when: When, reason: &str| {
+            let action = sentence::action_in_plan(algorithm, run.plan(), action);
+            let when = script::when(algorithm, when);
+            notes.push(format!("In the {ordinal} run, “{action}” ({when}) doesn’t happen because {reason}."));
         };
         refused[side].iter().for_each(|(entry, reason)| note(&entry.act, entry.when, reason));
         for (decision, refusal) in run.refused().iter().filter(|(decision, _)| decision.after <= lasts[side]) {
-            note(&decision.action, When::After(decision.after), refusal);
+            note(&decision.action, When::After(decision.after), &refusal.to_text(run.names()));
         }
         for (entry, status) in run.plan().script.iter().zip(run.world_at(lasts[side]).script_status()) {
             if status == ScriptEntryStatus::Waiting && matches!(entry.when, When::Once(_)) {
-                note(&entry.act, entry.when, &"the run never reaches that point");
+                note(&entry.act, entry.when, "the run never reaches that point");
             }
         }
     }

@@ -3,7 +3,7 @@
 use orrery_scene::internal::{ColumnChoice, Outline, StackedRun, narration};
 use serde::Deserialize;
 
-use orrery_core::internal::{RunVerdict, with_process_names};
+use orrery_core::internal::RunVerdict;
 
 use super::setup::{Setup, time_of};
 use crate::model::{IndicationKind, ProcessId, Time};
@@ -120,8 +120,7 @@ impl Side {
             is_reached.push(goal.iter().all(reaches));
             for entry in replayed.step.effects.list.iter().take(replayed.step.done) {
                 if let (Effect::Indicate { indication, .. }, Some(process)) = (&entry.effect, row.at_process()) {
-                    let (name, kind, text) =
-                        with_process_names(recording.process_names(), || algorithm.indication(&**indication));
+                    let (name, kind, text) = algorithm.indication(&**indication);
                     indications.push(Indication { event, process, name, kind, text });
                 }
             }
@@ -139,9 +138,7 @@ impl Side {
     }
 
     pub fn process_names(&self) -> Vec<String> {
-        let names = self.recording.process_names();
-        let name = |process: ProcessId| names.get(process.index()).cloned().unwrap_or_else(|| process.letter());
-        ProcessId::all(self.setup.plan.processes).map(name).collect()
+        self.recording.names().of_each(ProcessId::all(self.recording.plan().processes))
     }
 
     pub(super) fn stacked(&self) -> StackedRun<'_> {
@@ -149,10 +146,6 @@ impl Side {
     }
 
     pub(super) fn report(&self, event: u32) -> Report {
-        with_process_names(self.recording.process_names(), || self.write_report(event))
-    }
-
-    fn write_report(&self, event: u32) -> Report {
         let (status, outcome, detail) = self.outcome(&self.recording.world_at(event), event);
         // Of the events of the latest instant, the last one that isn't routine says the most.
         let narrated_at = time_of(&self.recording, event);
@@ -188,7 +181,8 @@ impl Side {
             .map(|it| (Status::Waiting, format!("“{}” is undecided", it.property), sentence(&it.why)));
         undecided.or(pending).unwrap_or_else(|| {
             let result = self.indications_until(event).rfind(|result| result.kind != IndicationKind::Note);
-            let detail = result.map(|result| format!("Latest result: {} {}.", result.process, result.text));
+            let detail =
+                result.map(|result| format!("Latest result: {} {}.", world.names().of(result.process), result.text));
             (Status::Holds, "No violations".to_owned(), detail.unwrap_or_default())
         })
     }

@@ -282,19 +282,7 @@ fn a_kind_of_message_has_the_same_color_in_both_runs() {
 }
 
 #[test]
-fn a_comparison_names_its_own_processes_whichever_run_was_shown_before() {
-    let words = |id: &str| {
-        let viewer = open(id);
-        let comparison = &viewer.comparison;
-        let reports: Vec<_> = comparison.steps.iter().map(|step| comparison.reports(*step)).collect();
-        format!("{reports:?} {:?} {:?}", comparison.notes, comparison.unmet_assumptions())
-    };
-    let hidden_names: Rc<[String]> = (0..9).map(|number| format!("Hidden {number}")).collect();
-    for id in ["commit-no-failure", "commit-coordinator-crash", "serializable-and-snapshot-isolation"] {
-        let after_another_run = orrery_core::internal::with_process_names(hidden_names.clone(), || words(id));
-        assert_eq!(after_another_run, words(id), "{id}");
-    }
-
+fn a_comparison_names_its_own_processes() {
     let viewer = open("serializable-and-snapshot-isolation");
     let names = viewer.comparison.sides[0].process_names();
     let [report, _] = viewer.comparison.reports(*viewer.comparison.steps.last().unwrap());

@@ -228,6 +228,6 @@ fn missing_request(world: &World) -> Option<String> {
     ProcessId::all(world.plan().processes).find_map(|process| {
         let is_made = |offer: u8| made.iter().any(|request| (request.0, request.1) == (process, offer));
         let (_, kind) = world.offers_at(process).find(|(offer, _)| !is_made(*offer))?;
-        Some(format!("“{}” at {process}", kind.name))
+        Some(format!("“{}” at {}", kind.name, world.names().of(process)))
     })
 }

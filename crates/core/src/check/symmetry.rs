@@ -9,7 +9,7 @@
 use thiserror::Error;
 
 use super::initial_faults::apply_initial_faults;
-use crate::model::{ProcessId, interned};
+use crate::model::{ProcessId, ProcessNames, interned};
 use crate::sim::{Step, World};
 
 /// Greatest number of permutations that are tried: those of six processes.
@@ -93,8 +93,8 @@ impl Symmetry {
     }
 
     /// Names of the interchangeable processes.
-    pub fn names(&self) -> Vec<String> {
-        self.alike().map(|process| process.to_string()).collect()
+    pub fn members(&self, names: ProcessNames<'_>) -> Vec<String> {
+        names.of_each(self.alike())
     }
 
     /// For each process, the first one of its kind, that is, of those that are interchangeable with it.

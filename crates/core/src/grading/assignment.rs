@@ -175,7 +175,7 @@ fn check_starter(source: &str, specification: &Specification) -> Result<(), Vec<
 fn describe_system(specification: &Specification) -> String {
     let teacher = &specification.definition;
     let setup = Setup::new(teacher, teacher.process_range().default, Vec::new());
-    let names: Vec<String> = ProcessId::all(setup.process_count).map(|it| setup.name_of(teacher, it)).collect();
+    let names = setup.names().of_each(ProcessId::all(setup.process_count));
     format!("The processes are {}. {}", listed(&names), describe_assumptions(teacher.assumptions, teacher.max_crashes))
 }
 

@@ -111,7 +111,7 @@ impl FixedRun {
         for (status, entry) in world.script_status().into_iter().zip(&self.stage.entries) {
             let why = match status {
                 ScriptEntryStatus::Done => continue,
-                ScriptEntryStatus::Refused { refusal, .. } => refusal.to_string(),
+                ScriptEntryStatus::Refused { refusal, .. } => refusal.to_text(self.world.names()),
                 ScriptEntryStatus::Waiting if world.is_over() => "the run ends before that entry is due".to_owned(),
                 ScriptEntryStatus::Waiting if world.is_out_of_time() => {
                     "the run reaches a timeout that overflows before that entry is due; try shorter timers".to_owned()

@@ -4,11 +4,10 @@ use super::assignment::Assignment;
 use super::due_timers::when_due;
 use super::fixed_run::FixedRun;
 use super::outcome::StageFailure;
-use super::run::{StageRun, names_in};
+use super::run::StageRun;
 use super::words::counted_with_commas;
 use crate::check::ReplayStep;
 use crate::faults::Fault;
-use crate::model::id::with_process_names;
 use crate::model::{FailureModel, ProcessId};
 use crate::program::assignment::error::AssignmentError;
 use crate::program::definition::Definition;
@@ -34,23 +33,21 @@ impl StageRun {
         let (stage, Plan { program, .. }) = assignment.stage_for(submission, stage)?;
         let plan = Plan { program, ..self.plan.clone() };
         let [old, new] = [&self.plan, &plan].map(|plan| definition_of(plan).unwrap_or_default());
-        Ok(with_process_names(names_in(&plan), || {
-            let (mut run, programs) = (FixedRun::new(plan.clone(), stage), [&*old, &*new]);
-            let skipped = self.play(&mut run, programs, true).unwrap_or_else(|| {
-                run = FixedRun::new(plan, stage);
-                self.play(&mut run, programs, false).unwrap_or(0)
-            });
-            // A search only expects progress once every process that can restart has done so.
-            let restarts = stage.max_states.is_some() && new.worst_failures() == FailureModel::CrashRecovery;
-            loop {
-                for process in ProcessId::all(self.plan.processes).filter(|_| restarts) {
-                    run.apply(&ReplayStep::Act(Action::Fault(Fault::Recover { process })));
-                }
-                if !run.advance() {
-                    return Replay::of(&run, skipped);
-                }
+        let (mut run, programs) = (FixedRun::new(plan.clone(), stage), [&*old, &*new]);
+        let skipped = self.play(&mut run, programs, true).unwrap_or_else(|| {
+            run = FixedRun::new(plan, stage);
+            self.play(&mut run, programs, false).unwrap_or(0)
+        });
+        // A search only expects progress once every process that can restart has done so.
+        let restarts = stage.max_states.is_some() && new.worst_failures() == FailureModel::CrashRecovery;
+        loop {
+            for process in ProcessId::all(self.plan.processes).filter(|_| restarts) {
+                run.apply(&ReplayStep::Act(Action::Fault(Fault::Recover { process })));
             }
-        }))
+            if !run.advance() {
+                return Ok(Replay::of(&run, skipped));
+            }
+        }
     }
 
     /// Returns the number of moves that were skipped, or `None` if `keeps_loop` is set but the loop no longer repeats.

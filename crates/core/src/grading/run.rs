@@ -6,8 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::words::counted_with_commas;
 use crate::check::{ReplayStep, Schedule};
-use crate::model::ProcessId;
-use crate::model::id::with_process_names;
+use crate::model::{ProcessId, ProcessNames};
 use crate::program::assignment::{Declared, Occurrence};
 use crate::program::{Datum, TaggedValues};
 use crate::program_run::algorithm_of;
@@ -68,11 +67,6 @@ pub(super) fn first_world(plan: &Plan) -> World {
     World::new(algorithm_of(plan), Rc::new(plan.clone()), &mut Step::default())
 }
 
-/// The names that sentences use for the processes of this plan.
-pub(super) fn names_in(plan: &Plan) -> Rc<[String]> {
-    algorithm_of(plan).process_names().unwrap_or_default()
-}
-
 impl StageRun {
     pub(super) fn of_schedule(plan: Plan, start: &World, schedule: &Schedule) -> StageRun {
         StageRun {
@@ -108,14 +102,14 @@ impl StageRun {
     }
 
     /// A message or an indication with its values, such as "VOTE(1)".
-    pub fn text_of(&self, value: &dyn DynValue) -> Option<String> {
+    pub fn text_of(&self, value: &dyn DynValue, names: ProcessNames<'_>) -> Option<String> {
         let Some(message) = value.as_any().downcast_ref::<TaggedValues>() else {
             return Some(self.describer()(value)?.text());
         };
         let program = definition_of(&self.plan).ok()?;
         let name = &program.messages.get(usize::from(message.kind))?.name.name;
         let texts: Vec<String> =
-            message.fields.iter().map(|it| it.to_shown_source(&program.symbol_names, false)).collect();
+            message.fields.iter().map(|it| it.to_shown_source(&program.symbol_names, false, names)).collect();
         Some(if texts.is_empty() { name.clone() } else { format!("{name}({})", texts.join(", ")) })
     }
 
@@ -127,18 +121,18 @@ impl StageRun {
     }
 
     /// A request with its values, such as "vote(1)".
-    pub fn request_text(&self, offer: u8, argument: u32) -> Option<String> {
-        self.text_of(&Requested { offer, argument })
+    pub fn request_text(&self, offer: u8, argument: u32, names: ProcessNames<'_>) -> Option<String> {
+        self.text_of(&Requested { offer, argument }, names)
     }
 
     fn describer(&self) -> impl Fn(&dyn DynValue) -> Option<Seen> {
         let program = definition_of(&self.plan).unwrap_or_default();
-        let (setup, names) = (setup_of(&program, &self.plan), names_in(&self.plan));
+        let setup = setup_of(&program, &self.plan);
         move |seen| {
             let specification = program.specification.as_ref()?;
             let (occurrence, values) = occurrence_of(specification, &setup, seen)?;
-            let texts = || values.iter().map(|value| value.to_shown_source(&program.symbol_names, false)).collect();
-            let texts: Vec<String> = with_process_names(names.clone(), texts);
+            let texts: Vec<String> =
+                values.iter().map(|value| value.to_shown_source(&program.symbol_names, false, setup.names())).collect();
             let call = || specification.call_text(occurrence, &texts);
             let (kind, object) = match occurrence {
                 Occurrence::Request(_) => (InterfaceKind::Request, Some(call())),
@@ -200,6 +194,7 @@ impl StageRun {
             let must_answer = specification.definition.client_object.is_some();
             let missing = omission(&own, &declared(false), must_answer, end.is_over())
                 .filter(|_| is_unfinished && end.hosts()[process.index()].state.is_some());
+            let process = setup.names().of(process);
             match (phrases.join(", then ").as_str(), missing) {
                 ("", Some(missing)) if declared(true).is_empty() => format!("{process} {missing}."),
                 ("", Some(missing)) => format!("{process} isn't asked to do anything and {missing}."),
@@ -209,8 +204,7 @@ impl StageRun {
                 (done, None) => format!("{process} {done}."),
             }
         };
-        let accounts = || ProcessId::all(self.plan.processes).map(account).collect();
-        let accounts = with_process_names(names_in(&self.plan), accounts);
+        let accounts = ProcessId::all(self.plan.processes).map(account).collect();
         (events.into_iter().filter(|seen| seen.event > 0).collect(), accounts)
     }
 }

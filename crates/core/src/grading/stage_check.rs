@@ -16,7 +16,6 @@ use crate::check::{
     Budget, BudgetItem, CheckRequest, SchedulingMode, SearchGoal, SearchLimits, StagedCheck, UNLIMITED,
 };
 use crate::model::Synchrony;
-use crate::model::id::with_process_names;
 use crate::model::words::listed;
 use crate::program::assignment::error::AssignmentError;
 use crate::program::warning::ProgramWarning;
@@ -75,7 +74,7 @@ impl StageCheck {
         let (stage, plan) = assignment.stage_for(submission, stage)?;
         let algorithm = algorithm_of(&plan);
         let properties: Vec<u8> = (0..).zip(algorithm.properties()).map(|(index, _)| index).collect();
-        let method = with_process_names(algorithm.process_names().unwrap_or_default(), || match stage.max_states {
+        let method = match stage.max_states {
             None => Method::Run(Box::new(FixedRun::new(plan, stage))),
             Some(states) if plan.script.is_empty() => {
                 let subject = Subject {
@@ -89,7 +88,7 @@ impl StageCheck {
                 Method::Search(Box::new(PlainCheck::new(subject, limits)))
             }
             Some(states) => search_orders(plan, stage, &*algorithm, &properties, states),
-        });
+        };
         let left_out = left_out_of(stage, &assignment);
         Ok(StageCheck { method, algorithm, max_states: stage.max_states.unwrap_or(0).into(), fuel_used: 0, left_out })
     }
@@ -97,12 +96,11 @@ impl StageCheck {
     /// Does one slice of work. Returns the outcome once there is one.
     pub fn work(&mut self) -> Option<StageOutcome> {
         let fuel_before = self.algorithm.fuel_used();
-        let outcome =
-            with_process_names(self.algorithm.process_names().unwrap_or_default(), || match &mut self.method {
-                Method::Run(run) => advance_run(run),
-                Method::Search(check) => advance_search(check, !self.algorithm.offers().is_empty()),
-                Method::Orders(orders) => advance_orders(orders),
-            });
+        let outcome = match &mut self.method {
+            Method::Run(run) => advance_run(run),
+            Method::Search(check) => advance_search(check, !self.algorithm.offers().is_empty()),
+            Method::Orders(orders) => advance_orders(orders),
+        };
         self.fuel_used += self.algorithm.fuel_used().wrapping_sub(fuel_before);
         let mut outcome = outcome.or_else(|| self.exceeded_limit())?.with_unsent_messages();
 

@@ -1,8 +1,7 @@
 //! Says who is still waiting at the end of a run that fails a liveness property.
 
-use super::run::{InterfaceEvent, InterfaceKind, StageRun, names_in};
+use super::run::{InterfaceEvent, InterfaceKind, StageRun};
 use crate::model::ProcessId;
-use crate::model::id::with_process_names;
 use crate::model::words::listed;
 use crate::program::definition::is_visible;
 use crate::program_run::planned::definition_of;
@@ -21,12 +20,11 @@ impl StageRun {
             }
         }
         let sentence = |(request, processes): &(&str, Vec<ProcessId>)| {
-            let names: Vec<String> = processes.iter().map(ProcessId::to_string).collect();
+            let names = end.names().of_each(processes.iter());
             let verb = if names.len() == 1 { "is" } else { "are" };
             format!("{} {verb} still waiting for a response to {request}.", listed(&names))
         };
-        let sentences: Vec<String> =
-            with_process_names(names_in(&self.plan), || waiting.iter().map(sentence).collect());
+        let sentences: Vec<String> = waiting.iter().map(sentence).collect();
         (!sentences.is_empty()).then(|| sentences.join(" "))
     }
 }

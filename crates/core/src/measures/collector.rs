@@ -33,12 +33,11 @@ impl Collector {
         let (algorithm, count) = (world.algorithm(), world.plan().processes);
         let series =
             algorithm.declared_measures().iter().map(|measure| Series { measure: measure.clone(), readings: vec![] });
-        let letters = || ProcessId::all(count).map(ProcessId::letter).collect();
         Collector {
             measurements: Measurements {
                 series: series.collect(),
                 faults: Vec::new(),
-                process_names: algorithm.process_names().unwrap_or_else(letters),
+                process_names: world.names().of_each(ProcessId::all(count)).into(),
                 events: 0,
                 end: Time::ZERO,
             },

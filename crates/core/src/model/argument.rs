@@ -2,6 +2,7 @@
 //! number as its digits do, with the last argument as the lowest digit.
 
 use super::ProcessId;
+use super::names::ProcessNames;
 
 /// One argument of a request, and its place in the number that stands for all of them.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -71,13 +72,13 @@ impl Argument {
     }
 
     /// A value as menus and captions show it.
-    pub fn shown_text(&self, value: u32) -> String {
+    pub fn shown_text(&self, value: u32, names: ProcessNames<'_>) -> String {
         let name = self.value_names.get(value.wrapping_sub(self.min) as usize);
-        name.map_or_else(|| self.text(value), |name| (*name).to_owned())
+        name.map_or_else(|| self.text(value, names), |name| (*name).to_owned())
     }
 
     /// A value as a script writes it.
-    pub fn text(&self, value: u32) -> String {
-        self.process(value).map_or_else(|| value.to_string(), |process| process.to_string())
+    pub fn text(&self, value: u32, names: ProcessNames<'_>) -> String {
+        self.process(value).map_or_else(|| value.to_string(), |process| names.of(process).to_string())
     }
 }

@@ -3,18 +3,17 @@
 //! An identity never depends on when or in which fork something was made: the third message from A to B has the same
 //! name in every run, so that two runs can be compared.
 
-use std::cell::RefCell;
 use std::fmt;
 use std::hash::{Hash, Hasher};
-use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
 use super::digest::PROCESS_MARKER;
 use super::is_default;
+use super::names::ProcessNames;
 
-/// Process, by its number. Shown as a letter (A to Z), beyond that as P27, P28 … or by the name that it has in a
-/// recorded run ([`name_processes`]).
+/// Process, by its number. It displays as a letter from A to Z, and then as P27, P28, and so on. In a text about a
+/// run that may name its processes, use [`ProcessNames`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct ProcessId(pub u16);
@@ -38,25 +37,6 @@ impl ProcessId {
     }
 }
 
-thread_local! {
-    static PROCESS_NAMES: RefCell<Rc<[String]>> = RefCell::default();
-}
-
-/// Names the processes of the run that is shown, in their order; without names they are letters. Names are only ever
-/// written for people: nothing that decides a run reads them.
-pub fn name_processes(names: Rc<[String]>) {
-    PROCESS_NAMES.set(names);
-}
-
-/// Calls `write` with these names, and then goes back to the earlier ones. A view uses it to take the names from the
-/// run that it draws, whichever run was shown last.
-pub fn with_process_names<T>(names: Rc<[String]>, write: impl FnOnce() -> T) -> T {
-    let earlier = PROCESS_NAMES.replace(names);
-    let written = write();
-    PROCESS_NAMES.set(earlier);
-    written
-}
-
 impl ProcessId {
     /// Letter of the process, whatever its name is: for links, files and scripts.
     pub fn letter(self) -> String {
@@ -69,10 +49,7 @@ impl ProcessId {
 
 impl fmt::Display for ProcessId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        PROCESS_NAMES.with_borrow(|names| match names.get(self.index()) {
-            Some(name) => f.pad(name),
-            None => f.pad(&self.letter()),
-        })
+        f.pad(&self.letter())
     }
 }
 
@@ -92,15 +69,20 @@ impl MessageId {
     pub const fn new(from: ProcessId, to: ProcessId, nth: u32) -> MessageId {
         MessageId { from, to, nth, copy: 0 }
     }
+
+    /// The message as in “A→B #3 copy 2.”
+    pub fn to_text(self, names: ProcessNames<'_>) -> String {
+        let original = format!("{}→{} #{}", names.of(self.from), names.of(self.to), u64::from(self.nth) + 1);
+        match self.copy {
+            0 => original,
+            copy => format!("{original} copy {}", u16::from(copy) + 1),
+        }
+    }
 }
 
 impl fmt::Display for MessageId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}→{} #{}", self.from, self.to, u64::from(self.nth) + 1)?;
-        match self.copy {
-            0 => Ok(()),
-            copy => write!(f, " copy {}", u16::from(copy) + 1),
-        }
+        f.write_str(&self.to_text(ProcessNames::LETTERS))
     }
 }
 

@@ -9,6 +9,7 @@ pub(crate) mod compact_sort;
 mod digest;
 pub(crate) mod hash_wrappers;
 pub(crate) mod id;
+mod names;
 pub(crate) mod state_picture;
 mod log;
 mod per_process;
@@ -28,8 +29,9 @@ pub use card::{
 pub use digest::{Digest, StateHasher, digest_of, renamed_process};
 pub(crate) use digest::{END_RECORD, splitmix64};
 pub use hash_wrappers::Unhashed;
-pub use id::{MILLISECOND, MessageId, ProcessId, SECOND, Time, name_processes};
+pub use id::{MILLISECOND, MessageId, ProcessId, SECOND, Time};
 pub use log::{Log, LogEntry};
+pub use names::{ProcessName, ProcessNames};
 pub use per_process::PerProcess;
 pub use range_set::RangeSet;
 pub use sorted::{Map, Set};

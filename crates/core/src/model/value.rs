@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 use std::fmt;
 
+use super::names::ProcessNames;
 use super::{ProcessId, Time};
 
 /// Value of a variable, for display.
@@ -30,9 +31,27 @@ impl Value {
         Value::Text(text.into())
     }
 
+    pub fn to_text(&self, names: ProcessNames<'_>) -> String {
+        match self {
+            Value::Nothing => "none".to_owned(),
+            Value::Truth(true) => "yes".to_owned(),
+            Value::Truth(false) => "no".to_owned(),
+            Value::Number(number) => number.to_string(),
+            Value::Text(text) => text.clone().into_owned(),
+            Value::Process(process) => names.of(process).to_string(),
+            Value::Processes(set) => format!("{{{}}}", names.of_each(set).join(", ")),
+            Value::Stamp { clock, process } => format!("({clock}, {})", names.of(process)),
+            Value::Time(time) => time.to_string(),
+            Value::List(list) => {
+                let items: Vec<String> = list.iter().map(|item| item.to_text(names)).collect();
+                format!("[{}]", items.join(", "))
+            }
+        }
+    }
+
     /// Text that follows the name of the variable: “x not set”.
-    pub fn to_phrase(&self) -> String {
-        if *self == Value::Nothing { "not set".to_owned() } else { self.to_string() }
+    pub fn to_phrase(&self, names: ProcessNames<'_>) -> String {
+        if *self == Value::Nothing { "not set".to_owned() } else { self.to_text(names) }
     }
 
     /// The number, if the value is one.
@@ -80,30 +99,8 @@ impl From<&'static str> for Value {
 
 impl fmt::Display for Value {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Value::Nothing => f.write_str("none"),
-            Value::Truth(true) => f.write_str("yes"),
-            Value::Truth(false) => f.write_str("no"),
-            Value::Number(number) => write!(f, "{number}"),
-            Value::Text(text) => f.write_str(text),
-            Value::Process(process) => write!(f, "{process}"),
-            Value::Processes(set) => write_list(f, "{", set, "}"),
-            Value::Stamp { clock, process } => write!(f, "({clock}, {process})"),
-            Value::Time(time) => write!(f, "{time}"),
-            Value::List(list) => write_list(f, "[", list, "]"),
-        }
+        f.write_str(&self.to_text(ProcessNames::LETTERS))
     }
-}
-
-fn write_list<T: fmt::Display>(f: &mut fmt::Formatter<'_>, open: &str, items: &[T], close: &str) -> fmt::Result {
-    f.write_str(open)?;
-    for (index, item) in items.iter().enumerate() {
-        if index > 0 {
-            f.write_str(", ")?;
-        }
-        write!(f, "{item}")?;
-    }
-    f.write_str(close)
 }
 
 /// Variable of a process, under the name that its source uses.

@@ -6,8 +6,6 @@ use super::lexer::{Token, source_between};
 use super::mistake::{ErrorKind, SourceLocation, fail};
 use super::parse_say::parse_template;
 use super::syntax::{Assertion, ExprKind, StatementKind, TextPiece};
-use crate::model::ProcessId;
-use crate::model::id::with_process_names;
 
 /// Parses what follows `assert`.
 pub fn parse_assertion(cursor: &mut Cursor<'_, '_>) -> ParseResult<StatementKind> {
@@ -35,14 +33,10 @@ impl<'p> Interpreter<'p, '_> {
         if self.eval_traced_condition(&assertion.condition)? {
             return Ok(());
         }
-        // The error is part of the state, so its text must not depend on which run was shown last.
-        let names = ProcessId::all(self.setup.process_count).map(|process| self.process_name(process)).collect();
         let mut text = String::new();
-        with_process_names(names, || {
-            for piece in &assertion.message {
-                text += &self.message_piece(assertion, piece);
-            }
-        });
+        for piece in &assertion.message {
+            text += &self.message_piece(assertion, piece);
+        }
         let condition = source_between(&self.program.text, assertion.span);
         let message = if assertion.message.is_empty() { None } else { Some(text) };
         fail(location, ErrorKind::FailedAssertion { condition, message })

@@ -5,10 +5,17 @@ use super::keywords::Operator;
 use super::mistake::ErrorKind;
 use super::problem::{Element, Unresolved, Wanted};
 use super::suggestion::nearest_name;
+use crate::model::ProcessNames;
 
 /// Offset of an element in a list of this length; a negative index counts from the end.
 /// The index of a record can also be the symbol of a field.
-fn list_offset(list: &Datum, length: usize, index: &Datum, symbol_names: &[String]) -> Result<usize, ErrorKind> {
+fn list_offset(
+    list: &Datum,
+    length: usize,
+    index: &Datum,
+    symbol_names: &[String],
+    names: ProcessNames<'_>,
+) -> Result<usize, ErrorKind> {
     if let (Some((shape, _)), Datum::Symbol(symbol)) = (list.as_record(), index) {
         let name = symbol_names.get(usize::from(*symbol)).map_or("", String::as_str);
         return shape.fields.iter().position(|field| field.name == name).ok_or_else(|| {
@@ -17,7 +24,7 @@ fn list_offset(list: &Datum, length: usize, index: &Datum, symbol_names: &[Strin
         });
     }
     let Datum::Number(index) = *index else {
-        return Err(ErrorKind::WrongType { wanted: Wanted::Number, found: index.describe(symbol_names) });
+        return Err(ErrorKind::WrongType { wanted: Wanted::Number, found: index.describe(symbol_names, names) });
     };
     let from_end = || length.checked_sub(usize::try_from(index.unsigned_abs()).ok()?);
     let offset = if index < 0 { from_end() } else { usize::try_from(index).ok().filter(|offset| *offset < length) };
@@ -25,17 +32,26 @@ fn list_offset(list: &Datum, length: usize, index: &Datum, symbol_names: &[Strin
 }
 
 /// Element of a list, or entry of a map.
-pub fn get_item(object: &Datum, index: &Datum, symbol_names: &[String]) -> Result<Datum, ErrorKind> {
+pub fn get_item(
+    object: &Datum,
+    index: &Datum,
+    symbol_names: &[String],
+    names: ProcessNames<'_>,
+) -> Result<Datum, ErrorKind> {
     match object {
         Datum::List(list) => {
-            let offset = list_offset(object, list.items.len(), index, symbol_names)?;
+            let offset = list_offset(object, list.items.len(), index, symbol_names, names)?;
             list.items.get(offset).cloned().ok_or_else(|| ErrorKind::EmptyCollection(Element::Indexed))
         }
-        Datum::Map(map) => {
-            map.items.get(index).cloned().ok_or_else(|| ErrorKind::NoEntry { key: index.to_source(symbol_names) })
+        Datum::Map(map) => map
+            .items
+            .get(index)
+            .cloned()
+            .ok_or_else(|| ErrorKind::NoEntry { key: index.to_source(symbol_names, names) }),
+        Datum::Set(set) if set.items.is_empty() => {
+            Err(ErrorKind::NoEntry { key: index.to_source(symbol_names, names) })
         }
-        Datum::Set(set) if set.items.is_empty() => Err(ErrorKind::NoEntry { key: index.to_source(symbol_names) }),
-        other => Err(ErrorKind::WrongType { wanted: Wanted::Indexable, found: other.describe(symbol_names) }),
+        other => Err(ErrorKind::WrongType { wanted: Wanted::Indexable, found: other.describe(symbol_names, names) }),
     }
 }
 
@@ -45,9 +61,10 @@ pub fn slice_list(
     from: Option<i64>,
     to: Option<i64>,
     symbol_names: &[String],
+    names: ProcessNames<'_>,
 ) -> Result<Datum, ErrorKind> {
     let Datum::List(list) = object else {
-        return Err(ErrorKind::WrongType { wanted: Wanted::List, found: object.describe(symbol_names) });
+        return Err(ErrorKind::WrongType { wanted: Wanted::List, found: object.describe(symbol_names, names) });
     };
     let length = list.items.len();
     let clamp_bound = |clamp_bound: i64| {
@@ -92,24 +109,31 @@ pub fn mutate_at(
     path: &[Datum],
     symbol_names: &[String],
     change: Mutation<'_>,
+    names: ProcessNames<'_>,
 ) -> Result<Datum, ErrorKind> {
     let Some((index, rest)) = path.split_first() else { return change(object) };
-    let mut inner = get_item(object, index, symbol_names)?;
+    let mut inner = get_item(object, index, symbol_names, names)?;
     // Drop the collection's reference to the inner value, so that it is mutated in place and not copied.
-    set_entry(object, index, Datum::Nothing, symbol_names)?;
-    let result = mutate_at(&mut inner, rest, symbol_names, change);
-    set_entry(object, index, inner, symbol_names)?;
+    set_entry(object, index, Datum::Nothing, symbol_names, names)?;
+    let result = mutate_at(&mut inner, rest, symbol_names, change, names);
+    set_entry(object, index, inner, symbol_names, names)?;
     result
 }
 
 /// Sets an element of a list, or an entry of a map.
-pub fn set_entry(object: &mut Datum, index: &Datum, value: Datum, symbol_names: &[String]) -> Result<(), ErrorKind> {
+pub fn set_entry(
+    object: &mut Datum,
+    index: &Datum,
+    value: Datum,
+    symbol_names: &[String],
+    names: ProcessNames<'_>,
+) -> Result<(), ErrorKind> {
     if let Datum::List(list) = &*object {
-        let offset = list_offset(object, list.items.len(), index, symbol_names)?;
+        let offset = list_offset(object, list.items.len(), index, symbol_names, names)?;
         return object.replace_element(offset, value);
     }
     let changed = object.replace_entry(index, Some(value)).map(|old| old.map(drop));
     changed.unwrap_or_else(|| {
-        Err(ErrorKind::WrongType { wanted: Wanted::Indexable, found: object.describe(symbol_names) })
+        Err(ErrorKind::WrongType { wanted: Wanted::Indexable, found: object.describe(symbol_names, names) })
     })
 }

@@ -3,7 +3,7 @@
 use super::datum::Datum;
 use super::problem::{Described, ValueType};
 use crate::model::words::listed;
-use crate::model::{Time, Value};
+use crate::model::{ProcessNames, Time, Value};
 
 /// A collection stops listing its elements once its text is this long, in bytes.
 const MAX_SHORT_BYTES: usize = 60;
@@ -18,13 +18,13 @@ impl Datum {
     }
 
     /// The value as an error describes it.
-    pub fn describe(&self, symbol_names: &[String]) -> Described {
+    pub fn describe(&self, symbol_names: &[String], names: ProcessNames<'_>) -> Described {
         let (value_type, text) = match self {
-            Datum::Nothing => (ValueType::Nothing, self.to_source(symbol_names)),
-            Datum::Bool(_) => (ValueType::Bool, self.to_source(symbol_names)),
+            Datum::Nothing => (ValueType::Nothing, self.to_source(symbol_names, names)),
+            Datum::Bool(_) => (ValueType::Bool, self.to_source(symbol_names, names)),
             Datum::Number(number) => (ValueType::Number, format!("a number ({number})")),
-            Datum::Process(process) => (ValueType::Process, format!("a process ({})", process.letter())),
-            Datum::Symbol(_) => (ValueType::Word, format!("a word ({})", self.to_source(symbol_names))),
+            Datum::Process(process) => (ValueType::Process, format!("a process ({})", names.of(process))),
+            Datum::Symbol(_) => (ValueType::Word, format!("a word ({})", self.to_source(symbol_names, names))),
             Datum::List(_) => match self.as_record() {
                 Some((shape, _)) => (ValueType::Record, format!("a record ({})", shape.name)),
                 None => (ValueType::List, "a list".to_owned()),
@@ -36,35 +36,35 @@ impl Datum {
     }
 
     /// The value as a program writes it.
-    pub fn to_source(&self, symbol_names: &[String]) -> String {
-        self.to_text(symbol_names, usize::MAX)
+    pub fn to_source(&self, symbol_names: &[String], names: ProcessNames<'_>) -> String {
+        self.to_text(symbol_names, usize::MAX, names)
     }
 
     /// Like [`Datum::to_source`], but a long collection ends in “… 997 more”.
-    pub(crate) fn to_short_source(&self, symbol_names: &[String]) -> String {
-        self.to_text(symbol_names, MAX_SHORT_BYTES)
+    pub(crate) fn to_short_source(&self, symbol_names: &[String], names: ProcessNames<'_>) -> String {
+        self.to_text(symbol_names, MAX_SHORT_BYTES, names)
     }
 
     /// The value for the author of a program: a time has its unit, and a pair such as a ballot is in parentheses.
     ///
     /// Saved questions match the text of indications, so those can't use this form.
-    pub(crate) fn to_shown_source(&self, symbol_names: &[String], is_time: bool) -> String {
+    pub(crate) fn to_shown_source(&self, symbol_names: &[String], is_time: bool, names: ProcessNames<'_>) -> String {
         let time = self.as_time().filter(|_| is_time);
-        time.map_or_else(|| self.write(symbol_names, MAX_SHORT_BYTES, true), |time| time.to_string())
+        time.map_or_else(|| self.write(symbol_names, MAX_SHORT_BYTES, true, names), |time| time.to_string())
     }
 
     /// Like [`Datum::to_source`], but a collection stops listing its elements once its text has this many bytes.
-    pub(crate) fn to_text(&self, symbol_names: &[String], max_bytes: usize) -> String {
-        self.write(symbol_names, max_bytes, false)
+    pub(crate) fn to_text(&self, symbol_names: &[String], max_bytes: usize, names: ProcessNames<'_>) -> String {
+        self.write(symbol_names, max_bytes, false, names)
     }
 
-    fn write(&self, symbol_names: &[String], max_bytes: usize, has_stamps: bool) -> String {
-        let text = |value: &Datum| value.write(symbol_names, max_bytes, has_stamps);
+    fn write(&self, symbol_names: &[String], max_bytes: usize, has_stamps: bool, names: ProcessNames<'_>) -> String {
+        let text = |value: &Datum| value.write(symbol_names, max_bytes, has_stamps, names);
         let joined = |parts: &mut dyn Iterator<Item = String>| join_up_to(parts, self.element_count(), max_bytes);
         if let Some((shape, values)) = self.as_record() {
             if shape.is_text {
                 let mut spelled = String::new();
-                spell(values, symbol_names, max_bytes, &mut spelled);
+                spell(values, symbol_names, max_bytes, &mut spelled, names);
                 return spelled;
             }
             let mut fields = shape.fields.iter().zip(values).map(|(field, value)| {
@@ -75,7 +75,7 @@ impl Datum {
         }
         match self {
             Datum::Number(number) => number.to_string(),
-            Datum::Process(process) => process.to_string(),
+            Datum::Process(process) => names.of(process).to_string(),
             Datum::Symbol(symbol) => symbol_names.get(usize::from(*symbol)).cloned().unwrap_or_default(),
             Datum::List(list) if has_stamps && matches!(list.items[..], [Datum::Number(0..), Datum::Process(_)]) => {
                 format!("({})", joined(&mut list.items.iter().map(text)))
@@ -92,11 +92,11 @@ impl Datum {
     }
 
     /// A value as part of a sentence. A set reads “A, B, and C”.
-    pub(crate) fn in_words(&self, symbol_names: &[String], is_time: bool) -> String {
+    pub(crate) fn in_words(&self, symbol_names: &[String], is_time: bool, names: ProcessNames<'_>) -> String {
         let text = |value: &Datum| match (value, value.as_time().filter(|_| is_time)) {
             (_, Some(time)) => time.to_string(),
             (Datum::Nothing, _) => "none".to_owned(),
-            _ => value.to_short_source(symbol_names),
+            _ => value.to_short_source(symbol_names, names),
         };
         let Datum::Set(set) = self else { return text(self) };
         let mut items: Vec<String> = set.items.iter().take(MAX_LISTED).map(text).collect();
@@ -113,53 +113,59 @@ impl Datum {
     }
 
     /// Converts the value to the form that the inspector and the pictures show.
-    pub fn to_value(&self, symbol_names: &[String]) -> Value {
+    pub fn to_value(&self, symbol_names: &[String], names: ProcessNames<'_>) -> Value {
         match self {
             Datum::Nothing => Value::Nothing,
             Datum::Bool(truth) => Value::Truth(*truth),
             Datum::Number(number) => Value::Number(*number),
             Datum::Process(process) => Value::Process(*process),
-            Datum::List(_) if self.as_record().is_some() => Value::text(self.to_source(symbol_names)),
+            Datum::List(_) if self.as_record().is_some() => Value::text(self.to_source(symbol_names, names)),
             Datum::List(list) => match list.items.as_slice() {
                 &[Datum::Number(clock), Datum::Process(process)] if clock >= 0 => {
                     Value::Stamp { clock: clock.unsigned_abs(), process }
                 }
-                items => Value::List(items.iter().map(|item| item.to_value(symbol_names)).collect()),
+                items => Value::List(items.iter().map(|item| item.to_value(symbol_names, names)).collect()),
             },
             Datum::Set(set) => {
                 let process = |item: &Datum| if let Datum::Process(process) = item { Some(*process) } else { None };
                 let processes: Option<Vec<_>> = set.items.iter().map(process).collect();
-                processes.map_or_else(|| Value::text(self.to_source(symbol_names)), Value::Processes)
+                processes.map_or_else(|| Value::text(self.to_source(symbol_names, names)), Value::Processes)
             }
-            Datum::Symbol(_) | Datum::Map(_) => Value::text(self.to_source(symbol_names)),
+            Datum::Symbol(_) | Datum::Map(_) => Value::text(self.to_source(symbol_names, names)),
         }
     }
 
     /// Like [`Datum::to_annotated_value`], but whatever isn't written as in a program becomes text that is.
-    pub(crate) fn to_typed_value(&self, is_time: bool, symbol_names: &[String]) -> Value {
+    pub(crate) fn to_typed_value(&self, is_time: bool, symbol_names: &[String], names: ProcessNames<'_>) -> Value {
         match self {
-            Datum::Number(_) | Datum::Process(_) => self.to_annotated_value(is_time, symbol_names),
-            _ => Value::text(self.write(symbol_names, usize::MAX, true)),
+            Datum::Number(_) | Datum::Process(_) => self.to_annotated_value(is_time, symbol_names, names),
+            _ => Value::text(self.write(symbol_names, usize::MAX, true, names)),
         }
     }
 
     /// Like [`Datum::to_value`], for a variable or field that may be annotated as a time.
-    pub(crate) fn to_annotated_value(&self, is_time: bool, symbol_names: &[String]) -> Value {
-        self.as_time().filter(|_| is_time).map_or_else(|| self.to_value(symbol_names), Value::Time)
+    pub(crate) fn to_annotated_value(&self, is_time: bool, symbol_names: &[String], names: ProcessNames<'_>) -> Value {
+        self.as_time().filter(|_| is_time).map_or_else(|| self.to_value(symbol_names, names), Value::Time)
     }
 }
 
 /// Appends these values and the items of their lists to `text`, with nothing between them. Once the text is longer than
 /// `max_bytes`, it ends in “…”, and the result is false.
-fn spell(values: &[Datum], symbol_names: &[String], max_bytes: usize, text: &mut String) -> bool {
+fn spell(
+    values: &[Datum],
+    symbol_names: &[String],
+    max_bytes: usize,
+    text: &mut String,
+    names: ProcessNames<'_>,
+) -> bool {
     values.iter().all(|value| match value {
-        Datum::List(list) => spell(&list.items, symbol_names, max_bytes, text),
+        Datum::List(list) => spell(&list.items, symbol_names, max_bytes, text, names),
         _ if text.len() > max_bytes => {
             text.push('…');
             false
         }
         _ => {
-            text.push_str(&value.to_text(symbol_names, max_bytes));
+            text.push_str(&value.to_text(symbol_names, max_bytes, names));
             true
         }
     })

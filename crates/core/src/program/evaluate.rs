@@ -100,7 +100,7 @@ impl<'p> Interpreter<'p, '_> {
                 let from = from.as_ref().map(|from| self.eval_number(from)).transpose()?;
                 let to = to.as_ref().map(|to| self.eval_number(to)).transpose()?;
                 self.spend_fuel(location, object.size() / 8)?;
-                with_location(location, slice_list(&object, from, to, &self.program.symbol_names))
+                with_location(location, slice_list(&object, from, to, &self.program.symbol_names, self.setup.names()))
             }
             ExprKind::BuiltinCall(builtin, arguments) => self.call_builtin(location, *builtin, arguments),
             ExprKind::Call(_, function, arguments) => self.call_function(location, *function, arguments),
@@ -358,7 +358,7 @@ impl<'p> Interpreter<'p, '_> {
 
     /// Element of a list or entry of a map.
     pub fn get_item(&self, object: &Datum, index: &Datum, location: SourceLocation) -> EvalResult<Datum> {
-        with_location(location, get_item(object, index, &self.program.symbol_names))
+        with_location(location, get_item(object, index, &self.program.symbol_names, self.setup.names()))
     }
 
     fn eval_comprehension(&mut self, location: SourceLocation, comprehension: &'p Comprehension) -> EvalResult<Datum> {

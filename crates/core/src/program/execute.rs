@@ -190,10 +190,22 @@ impl<'p> Interpreter<'p, '_> {
         let word_table = &self.program.symbol_names;
         let mut value = Some(value);
         self.mutate_variable(target, |root| {
-            mutate_at(root, parent_path, word_table, &mut |object| {
-                set_entry(object, last_index, value.take().unwrap_or(Datum::Nothing), word_table)
+            mutate_at(
+                root,
+                parent_path,
+                word_table,
+                &mut |object| {
+                    set_entry(
+                        object,
+                        last_index,
+                        value.take().unwrap_or(Datum::Nothing),
+                        word_table,
+                        self.setup.names(),
+                    )
                     .map(|()| Datum::Nothing)
-            })
+                },
+                self.setup.names(),
+            )
         })?;
         Ok(())
     }
@@ -282,7 +294,7 @@ impl<'p> Interpreter<'p, '_> {
     fn target_trace_text(&self, target: &AssignTarget) -> String {
         let value = self.read_variable(target.storage, target.name.location, &target.name.name);
         let is_time = matches!(target.storage, Storage::Process(slot) if self.program.holds_times(self.role, slot));
-        let text = |value: Datum| value.to_shown_source(&self.program.symbol_names, is_time);
+        let text = |value: Datum| value.to_shown_source(&self.program.symbol_names, is_time, self.setup.names());
         value.map_or(String::new(), |value| format!("{} = {}", target.name.name, text(value)))
     }
 

@@ -71,7 +71,7 @@ impl<'p> Interpreter<'p, '_> {
         let sources = operand_sources(&program.text, [sides[0].0.location, sides[1].0.location]).unwrap_or_default();
         let mut clauses = Vec::new();
         for (((expr, value), source), side) in sides.iter().zip(sources).zip(["the left side", "the right side"]) {
-            let value = value.to_shown_source(&program.symbol_names, is_time);
+            let value = value.to_shown_source(&program.symbol_names, is_time, self.setup.names());
             let name = if (1..=MAX_SOURCE_CHARS).contains(&source.chars().count()) { &source } else { side };
             if !is_literal(expr) && name != value {
                 clauses.push(format!("{name} is {value}"));

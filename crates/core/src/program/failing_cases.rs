@@ -5,6 +5,7 @@ use super::failed_comparisons::FailedComparison;
 use super::interpreter::{EvalResult, Interpreter};
 use super::keywords::BuiltinFunction;
 use super::syntax::{Comprehension, Expr, ExprKind, Local, PropertyDeclaration, Storage};
+use crate::model::ProcessNames;
 
 /// The most cases that are kept.
 const MAX_CASES: usize = 3;
@@ -99,8 +100,8 @@ impl<'p> Interpreter<'p, '_> {
 
 impl FailingCases<'_> {
     /// "it fails when p is A and q is B", or `None` if there are no cases.
-    pub fn describe(&self, symbol_names: &[String]) -> Option<String> {
-        let text = |value: &Datum| value.to_shown_source(symbol_names, false);
+    pub fn describe(&self, symbol_names: &[String], names: ProcessNames<'_>) -> Option<String> {
+        let text = |value: &Datum| value.to_shown_source(symbol_names, false, names);
         let (mut parts, mut conjunction) = (Vec::new(), "and");
         for (variable, value) in self.variables.iter().zip(self.cases.first()?) {
             if variable.name != "_" {

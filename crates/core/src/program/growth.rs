@@ -35,7 +35,9 @@ impl Interpreter<'_, '_> {
         let mut is_shared = inner.owner_count() > 2;
         for index in path {
             cost += inner.element_count().unwrap_or(0);
-            let Ok(next) = get_item(&inner, index, &self.program.symbol_names) else { return value.size() };
+            let Ok(next) = get_item(&inner, index, &self.program.symbol_names, self.setup.names()) else {
+                return value.size();
+            };
             inner = next;
             is_shared |= inner.owner_count() > 2;
         }

@@ -9,7 +9,7 @@ use super::growth::Growing;
 use super::limits::{MAX_EFFECTS, MAX_EVAL_DEPTH, MAX_FUEL, MAX_FUEL_2, MAX_VALUE_SIZE, MAX_VALUE_SIZE_2};
 use super::mistake::{ErrorKind, ProgramError, SourceLocation, fail};
 use super::output::{Agenda, Output};
-use super::problem::{Described, ValueType, Wanted};
+use super::problem::{Described, Wanted};
 use super::setup::Setup;
 use super::skipped_sends::SkippedSend;
 use super::syntax::{DrawCall, Expr, Handler, Local, PropertyDeclaration, VariableDeclaration};
@@ -323,21 +323,19 @@ impl<'p, 's> Interpreter<'p, 's> {
     pub(super) fn source_text(&self, value: &Datum) -> String {
         // A traced event only runs to be shown, so none of its text becomes part of a state.
         let symbols = &self.program.symbol_names;
-        if self.line_traces.is_some() { value.to_shown_source(symbols, false) } else { value.to_short_source(symbols) }
-    }
-
-    pub(super) fn describe(&self, value: &Datum) -> Described {
-        match value {
-            Datum::Process(process) => {
-                let text = format!("a process ({})", self.process_name(*process));
-                Described { value_type: ValueType::Process, text: text.into() }
-            }
-            other => other.describe(&self.program.symbol_names),
+        if self.line_traces.is_some() {
+            value.to_shown_source(symbols, false, self.setup.names())
+        } else {
+            value.to_short_source(symbols, self.setup.names())
         }
     }
 
+    pub(super) fn describe(&self, value: &Datum) -> Described {
+        value.describe(&self.program.symbol_names, self.setup.names())
+    }
+
     pub(super) fn process_name(&self, process: ProcessId) -> String {
-        self.setup.name_of(self.program, process)
+        self.setup.names().of(process).to_string()
     }
 
     pub(super) fn fail_wrong_type<T>(&self, location: SourceLocation, wanted: Wanted, found: &Datum) -> EvalResult<T> {

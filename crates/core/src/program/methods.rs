@@ -8,7 +8,7 @@ use super::keywords::{MutatingMethod, ReadMethod};
 use super::mistake::{ErrorKind, SourceLocation, fail};
 use super::problem::{Element, Wanted};
 use super::syntax::{AssignTarget, Expr};
-use crate::model::Map;
+use crate::model::{Map, ProcessNames};
 
 impl<'p> Interpreter<'p, '_> {
     /// Calls a method that changes nothing.
@@ -73,7 +73,13 @@ impl<'p> Interpreter<'p, '_> {
         let path = self.eval_path(target)?;
         let symbol_names = &self.program.symbol_names;
         let change = |root: &mut Datum| {
-            mutate_at(root, &path, symbol_names, &mut |object| apply_method(object, method, &arguments, symbol_names))
+            mutate_at(
+                root,
+                &path,
+                symbol_names,
+                &mut |object| apply_method(object, method, &arguments, symbol_names, self.setup.names()),
+                self.setup.names(),
+            )
         };
         if matches!(method, MutatingMethod::Add | MutatingMethod::Append) {
             self.charge_handover(&arguments);
@@ -90,6 +96,7 @@ fn apply_method(
     method: MutatingMethod,
     arguments: &[Datum],
     symbol_names: &[String],
+    names: ProcessNames<'_>,
 ) -> Result<Datum, ErrorKind> {
     let first_argument = || arguments.first().cloned().unwrap_or(Datum::Nothing);
     let wanted = match method {
@@ -116,13 +123,13 @@ fn apply_method(
         (MutatingMethod::Pop, Datum::Map(_) | Datum::Set(_)) => {
             object.replace_entry(&first_argument(), None).map(|old| {
                 let found = old?.or_else(|| arguments.get(1).cloned());
-                found.ok_or_else(|| ErrorKind::NoEntry { key: first_argument().to_source(symbol_names) })
+                found.ok_or_else(|| ErrorKind::NoEntry { key: first_argument().to_source(symbol_names, names) })
             })
         }
         (MutatingMethod::Add, _) => object.add_to_set(first_argument()).map(|added| added.map(|()| Datum::Nothing)),
         (MutatingMethod::Discard | MutatingMethod::Remove, Datum::Set(_)) => {
             if !object.remove_from_set(&first_argument())? && method == MutatingMethod::Remove {
-                return Err(ErrorKind::ElementNotFound { key: first_argument().to_source(symbol_names) });
+                return Err(ErrorKind::ElementNotFound { key: first_argument().to_source(symbol_names, names) });
             }
             return Ok(Datum::Nothing);
         }
@@ -130,10 +137,10 @@ fn apply_method(
         (MutatingMethod::Discard, _) => None,
         _ => {
             let element = arguments.last().filter(|_| method != MutatingMethod::Pop);
-            object.add_or_remove(element, |list| apply_list_method(list, method, arguments, symbol_names))
+            object.add_or_remove(element, |list| apply_list_method(list, method, arguments, symbol_names, names))
         }
     };
-    changed.unwrap_or_else(|| Err(ErrorKind::WrongType { wanted, found: object.describe(symbol_names) }))
+    changed.unwrap_or_else(|| Err(ErrorKind::WrongType { wanted, found: object.describe(symbol_names, names) }))
 }
 
 fn apply_list_method(
@@ -141,10 +148,11 @@ fn apply_list_method(
     method: MutatingMethod,
     arguments: &[Datum],
     symbol_names: &[String],
+    names: ProcessNames<'_>,
 ) -> Result<Datum, ErrorKind> {
     let expect_number = |datum: &Datum| match datum {
         Datum::Number(expect_number) => Ok(*expect_number),
-        other => Err(ErrorKind::WrongType { wanted: Wanted::Number, found: other.describe(symbol_names) }),
+        other => Err(ErrorKind::WrongType { wanted: Wanted::Number, found: other.describe(symbol_names, names) }),
     };
     let length = i64::try_from(list.len()).unwrap_or(i64::MAX);
     match (method, arguments) {
@@ -155,7 +163,9 @@ fn apply_list_method(
         }
         (MutatingMethod::Remove, [value, ..]) => {
             let offset = list.iter().position(|item| item == value);
-            list.remove(offset.ok_or_else(|| ErrorKind::ElementNotFound { key: value.to_source(symbol_names) })?);
+            list.remove(
+                offset.ok_or_else(|| ErrorKind::ElementNotFound { key: value.to_source(symbol_names, names) })?,
+            );
         }
         (_, []) if list.is_empty() => return Err(ErrorKind::EmptyCollection(Element::Last)),
         (_, arguments) => {

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use super::datum::Datum;
 use super::syntax::Saying;
-use crate::model::{Map, ProcessId};
+use crate::model::{Map, ProcessId, ProcessNames};
 
 /// A message or an indication: its kind, and the values that go with it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -79,9 +79,9 @@ impl Agenda {
     }
 
     /// The key of the running timer with this id, as it is written between the brackets.
-    pub fn key_text(&self, timer: u32, symbol_names: &[String]) -> Option<String> {
+    pub fn key_text(&self, timer: u32, symbol_names: &[String], names: ProcessNames<'_>) -> Option<String> {
         let mut keyed = self.timers.iter().filter(|((_, key), _)| *key != Datum::Nothing);
-        let text = keyed.find(|(_, (id, _))| *id == timer)?.0.1.to_short_source(symbol_names);
+        let text = keyed.find(|(_, (id, _))| *id == timer)?.0.1.to_short_source(symbol_names, names);
         Some(text.strip_prefix('[').and_then(|inner| inner.strip_suffix(']')).unwrap_or(&text).to_owned())
     }
 

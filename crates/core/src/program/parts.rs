@@ -154,7 +154,11 @@ impl<'p> Interpreter<'p, '_> {
     /// A record shows its first field, however deeply that is nested.
     fn default_text(&self, part: &PartDeclaration, it: &Datum) -> String {
         let shown = std::iter::successors(Some(it), |value| value.first_field()).last().unwrap_or(it);
-        let text = shown.in_words(&self.program.symbol_names, self.program.is_time_variable(self.role, &part.value));
+        let text = shown.in_words(
+            &self.program.symbol_names,
+            self.program.is_time_variable(self.role, &part.value),
+            self.setup.names(),
+        );
         if part.kind == PartKind::Belief { format!("{} {text}", part.label.replace('_', " ")) } else { text }
     }
 

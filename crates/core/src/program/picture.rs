@@ -296,12 +296,12 @@ impl<'p> Interpreter<'p, '_> {
                     match *piece {
                         TextPiece::Literal(ref literal) => text += literal,
                         TextPiece::Value { index, is_time } => {
-                            text += &self.eval(&values[index])?.in_words(symbols, is_time)
+                            text += &self.eval(&values[index])?.in_words(symbols, is_time, self.setup.names())
                         }
                     }
                 }
             }
-            _ => text = self.eval(expr)?.in_words(symbols, false),
+            _ => text = self.eval(expr)?.in_words(symbols, false, self.setup.names()),
         }
         self.spend_fuel(expr.location, u32::try_from(text.len() / 8).unwrap_or(u32::MAX))?;
         if let Some((end, _)) = text.char_indices().nth(MAX_TEXT_CHARS) {

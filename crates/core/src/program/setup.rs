@@ -5,7 +5,7 @@ use std::ops::Range;
 use super::decisions::Recorder;
 use super::definition::{Definition, Owner};
 use super::limits::{MAX_LETTERED_PROCESSES, MAX_PROCESSES, MIN_PROCESSES};
-use crate::model::{ProcessId, ProcessRange};
+use crate::model::{ProcessId, ProcessNames, ProcessRange};
 
 /// The number of processes in a program that doesn't say.
 const DEFAULT_PROCESS_COUNT: u16 = 3;
@@ -21,6 +21,8 @@ pub struct Setup {
     pub(crate) recorder: Recorder,
     /// The numbers of the processes in each role.
     members: Vec<Range<u16>>,
+    /// The name of each process, if the program has roles.
+    names: Vec<String>,
 }
 
 impl Setup {
@@ -37,13 +39,15 @@ impl Setup {
             next = next.saturating_add(count).min(process_count);
             first..next
         });
-        Setup {
-            process_count,
-            parameters,
-            disabled_rules: Vec::new(),
-            recorder: Recorder::default(),
-            members: members.collect(),
+        let mut setup = Setup { process_count, parameters, members: members.collect(), ..Setup::default() };
+        if !program.roles.is_empty() {
+            setup.names = ProcessId::all(process_count).map(|process| setup.name_of(program, process)).collect();
         }
+        setup
+    }
+
+    pub fn names(&self) -> ProcessNames<'_> {
+        ProcessNames(&self.names)
     }
 
     pub fn role_of(&self, process: ProcessId) -> Owner {
@@ -65,7 +69,7 @@ impl Setup {
     }
 
     /// “Server,” “Client 2,” or a letter if the program has no roles.
-    pub fn name_of(&self, program: &Definition, process: ProcessId) -> String {
+    fn name_of(&self, program: &Definition, process: ProcessId) -> String {
         match program.role(self.role_of(process)) {
             Some(role) if role.count.is_some() => format!("{} {}", role.name.name, self.number_of(process)),
             Some(role) => role.name.name.clone(),

@@ -14,7 +14,7 @@ use super::mistake::{ErrorKind, SourceLocation, fail};
 use super::sortedness::are_equal_sorted;
 use super::spares::grow_with_spare;
 use super::syntax::{Expr, ExprKind, Storage};
-use crate::model::Set;
+use crate::model::{ProcessNames, Set};
 
 /// One side of a comparison.
 enum Operand {
@@ -40,14 +40,14 @@ impl Operand {
         }
     }
 
-    fn build(self) -> Result<Datum, ErrorKind> {
+    fn build(self, names: ProcessNames<'_>) -> Result<Datum, ErrorKind> {
         match self {
             Operand::Built(value) => Ok(value),
             Operand::Range { first, count, is_set } => {
                 let numbers: Vec<Datum> = (first..first + i64::from(count)).map(Datum::Number).collect();
                 if is_set { Datum::set(numbers.into_iter().collect()) } else { Datum::list(numbers) }
             }
-            Operand::Prefix { list, count } => slice_list(&list, None, Some(count.into()), &[]),
+            Operand::Prefix { list, count } => slice_list(&list, None, Some(count.into()), &[], names),
         }
     }
 
@@ -120,8 +120,8 @@ impl<'p> Interpreter<'p, '_> {
 
         // The operands have to be built after all.
         self.fuel_spared = spared_before;
-        let left = with_location(location, left.build())?;
-        self.apply_comparison(comparison, &left, &with_location(location, right.build())?, location)
+        let left = with_location(location, left.build(self.setup.names()))?;
+        self.apply_comparison(comparison, &left, &with_location(location, right.build(self.setup.names()))?, location)
     }
 
     fn spend_spared_fuel(&mut self, location: SourceLocation, steps: u32) -> EvalResult<()> {
@@ -181,7 +181,8 @@ impl<'p> Interpreter<'p, '_> {
         if let (Some((items, _)), Ok(end)) = (list.as_sorted(), u32::try_from(end)) {
             return Ok(Operand::Prefix { count: end.min(items.len() as u32), list });
         }
-        with_location(location, slice_list(&list, None, Some(end), &self.program.symbol_names)).map(Operand::Built)
+        with_location(location, slice_list(&list, None, Some(end), &self.program.symbol_names, self.setup.names()))
+            .map(Operand::Built)
     }
 
     /// The length of `set(…)` if the expression has that form, or else `None`.

@@ -22,7 +22,9 @@ use crate::history::{self, OperationKind};
 use crate::model::argument::Argument;
 use crate::model::process_parts::ProcessParts;
 use crate::model::state_picture::StatePicture;
-use crate::model::{Badge, IndicationKind, ProcessId, ProcessSummary, ReplyVerdict, Role, Time, Value, Variable};
+use crate::model::{
+    Badge, IndicationKind, ProcessId, ProcessNames, ProcessSummary, ReplyVerdict, Role, Time, Value, Variable,
+};
 use crate::program::definition::{Definition, Owner, is_visible};
 use crate::program::keywords::ObjectKind;
 use crate::program::output::{Input, Output, Report, timer_index};
@@ -66,8 +68,6 @@ pub fn add_fuel_used(steps: u32) {
 pub struct ProgramAlgorithm {
     pub program_with_facts: ProgramWithFacts,
     pub setup: Setup,
-    /// The names of the processes, which is empty if they go by letters.
-    pub process_names: Rc<[String]>,
     /// The role whose values get the columns of the state table.
     pub column_role: Owner,
     /// Whether the user wrote the program, and so expects to see its values as they were typed.
@@ -99,9 +99,7 @@ impl ProgramAlgorithm {
         monitors: Monitors,
     ) -> ProgramAlgorithm {
         enable_quantities();
-        let named = ProcessId::all(if program.roles.is_empty() { 0 } else { setup.process_count });
         ProgramAlgorithm {
-            process_names: named.map(|process| setup.name_of(&program, process)).collect(),
             column_role: column_role(&program, &setup),
             is_own: listed.is_none(),
             measures: measures(&program),
@@ -306,18 +304,19 @@ impl DynAlgorithm for ProgramAlgorithm {
     }
 
     fn variables(&self, state: &dyn DynValue) -> Vec<Variable> {
-        ProcessState::downcast(state)
-            .map_or_else(Vec::new, |state| self.names.variables(self.program(), self.setup.role_of(state.me), state))
+        ProcessState::downcast(state).map_or_else(Vec::new, |state| {
+            self.names.variables(self.program(), self.setup.role_of(state.me), state, self.names())
+        })
     }
 
     fn stable_variables(&self, stable: Option<&dyn DynValue>) -> Vec<Variable> {
         let record = stable.and_then(|stable| stable.as_any().downcast_ref::<StoredRecord>());
-        record.map_or_else(Vec::new, |record| self.names.stable_variables(self.program(), record))
+        record.map_or_else(Vec::new, |record| self.names.stable_variables(self.program(), record, self.names()))
     }
 
     fn summary(&self, state: &dyn DynValue, _: u16) -> ProcessSummary {
         ProcessState::downcast(state).map_or_else(ProcessSummary::default, |state| {
-            self.names.summary(self.program(), self.setup.role_of(state.me), state)
+            self.names.summary(self.program(), self.setup.role_of(state.me), state, self.names())
         })
     }
 
@@ -331,18 +330,20 @@ impl DynAlgorithm for ProgramAlgorithm {
 
     fn fields(&self, message: &dyn DynValue) -> Vec<(&'static str, Value)> {
         let payload = message.as_any().downcast_ref();
-        payload.map_or_else(Vec::new, |payload| self.names.fields(self.program(), payload, Datum::to_annotated_value))
+        payload.map_or_else(Vec::new, |payload| {
+            self.names.fields(self.program(), payload, Datum::to_annotated_value, self.names())
+        })
     }
 
     fn shown_fields(&self, message: &dyn DynValue) -> Vec<(&'static str, Value)> {
         match message.as_any().downcast_ref().filter(|_| self.is_own) {
-            Some(payload) => self.names.fields(self.program(), payload, Datum::to_typed_value),
+            Some(payload) => self.names.fields(self.program(), payload, Datum::to_typed_value, self.names()),
             None => self.fields(message),
         }
     }
 
     fn timer_key(&self, state: &dyn DynValue, timer: u32) -> Option<String> {
-        ProcessState::downcast(state)?.agenda.key_text(timer, &self.program().symbol_names)
+        ProcessState::downcast(state)?.agenda.key_text(timer, &self.program().symbol_names, self.names())
     }
 
     fn timer_name(&self, timer: u32) -> &str {
@@ -358,13 +359,14 @@ impl DynAlgorithm for ProgramAlgorithm {
     }
 
     fn indication_values(&self, indication: &dyn DynValue) -> Vec<(&'static str, Value)> {
-        let texts = indication.as_any().downcast_ref().map(|it: &ProgramIndication| it.values(self.program()));
+        let texts =
+            indication.as_any().downcast_ref().map(|it: &ProgramIndication| it.values(self.program(), self.names()));
         texts.into_iter().flatten().map(|text| ("", Value::text(text))).collect()
     }
 
     fn indication(&self, indication: &dyn DynValue) -> (&'static str, IndicationKind, String) {
         match indication.as_any().downcast_ref() {
-            Some(indication) => self.names.describe_indication(self.program(), indication),
+            Some(indication) => self.names.describe_indication(self.program(), indication, self.names()),
             None => ("event", IndicationKind::Note, String::new()),
         }
     }
@@ -396,7 +398,7 @@ impl DynAlgorithm for ProgramAlgorithm {
     fn client_result(&self, indication: &dyn DynValue) -> Option<history::Datum> {
         let ProgramIndication::Answered(value) = indication.as_any().downcast_ref()? else { return None };
         let is_other = *value != Datum::Nothing && matches!(self.answer(indication), Some(ClientResponse::Ends(None)));
-        is_other.then(|| history::Datum::Text(value.to_short_source(&self.program().symbol_names)))
+        is_other.then(|| history::Datum::Text(value.to_short_source(&self.program().symbol_names, self.names())))
     }
 
     fn client_monitor(&self) -> Option<Rc<dyn ClientMonitor>> {
@@ -412,8 +414,8 @@ impl DynAlgorithm for ProgramAlgorithm {
     }
 
     fn narrate(&self, step: &ProcessStep<'_>) -> Option<Narration> {
-        let said = narration_of(self.program(), ProcessState::downcast(step.after)?);
-        said.or_else(|| self.names.narrate(self.program(), self.setup.role_of(step.process), step))
+        let said = narration_of(self.program(), ProcessState::downcast(step.after)?, self.names());
+        said.or_else(|| self.names.narrate(self.program(), self.setup.role_of(step.process), step, self.names()))
     }
 
     fn uses_storage(&self, process: ProcessId) -> bool {
@@ -468,8 +470,8 @@ impl DynAlgorithm for ProgramAlgorithm {
         })
     }
 
-    fn process_names(&self) -> Option<Rc<[String]>> {
-        (!self.process_names.is_empty()).then(|| self.process_names.clone())
+    fn names(&self) -> ProcessNames<'_> {
+        self.setup.names()
     }
 
     fn search_hints(&self) -> SearchHints {

@@ -32,13 +32,12 @@ impl ProgramAlgorithm {
                 .any(|read| usize::from(*read) == index)
         };
         let (read, others): (Vec<_>, Vec<_>) = changed.partition(|(index, _)| is_read(*index));
-        let cells = read
-            .into_iter()
-            .chain(others)
-            .map(|(_, (name, value))| HeldCell::new(name, value.to_short_source(&program.symbol_names)));
+        let cells = read.into_iter().chain(others).map(|(_, (name, value))| {
+            HeldCell::new(name, value.to_short_source(&program.symbol_names, self.setup.names()))
+        });
         let role_value = role_index
             .and_then(|role_index| state.variables.get(role_index))
-            .map(|role_value| role_value.to_source(&program.symbol_names));
+            .map(|role_value| role_value.to_source(&program.symbol_names, self.setup.names()));
         Holdings {
             label: role_value.unwrap_or_default(),
             cells: cells.filter(|cell| cell.value.chars().count() <= MAX_CELL_CHARS).take(MAX_CELLS).collect(),

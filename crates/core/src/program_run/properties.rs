@@ -6,7 +6,6 @@ use super::algorithm::{ProgramAlgorithm, add_fuel_used};
 use super::evaluations::{Evaluation, Reads};
 use super::process::{ObserverState, ProcessState, PropertySurroundings, env_at, read_only};
 use super::referee::Observation;
-use crate::model::id::with_process_names;
 use crate::model::{FailureModel, ProcessId, Time};
 use crate::program::definition::Definition;
 use crate::program::interpreter::{Interpreter, Memory};
@@ -186,7 +185,7 @@ impl ProgramAlgorithm {
             for ((property, declaration), holds) in (NO_ERROR_INDEX + 1..).zip(&self.program().properties).zip(truths) {
                 if !holds && declaration.kind == TemporalOperator::Always && !already_broken.contains(&property) {
                     let index = usize::from(property - NO_ERROR_INDEX - 1);
-                    let values = with_process_names(self.process_names.clone(), || observation.values_read_by(index));
+                    let values = observation.values_read_by(index, self.setup.names());
                     let unmet = unmet_requirement(declaration);
                     let sentence = if values.is_empty() { unmet } else { format!("{unmet}, because {values}") };
                     add_violation(property, global.touched, "", sentence);
@@ -253,7 +252,7 @@ impl ProgramAlgorithm {
             self.eval_property(property, declaration, global);
         let reads_stopped_observer = reads_observer && observer_error(global).is_some();
         let describe = || self.describe_values(declaration, global);
-        let down = |process| Skip::Down(self.setup.name_of(self.program(), process));
+        let down = |process| Skip::Down(self.setup.names().of(process).to_string());
         let skip = match (result, crashed_read) {
             (Ok(true), _) => return Some(LivenessProgress::Reached),
             // The process may still recover and make the property true.

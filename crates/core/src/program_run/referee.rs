@@ -13,7 +13,7 @@ use super::interning::intern_bounded;
 use super::process::ProcessState;
 use super::properties::initial_observer_state;
 use super::words::ProgramIndication;
-use crate::model::id::with_process_names;
+use crate::model::ProcessNames;
 use crate::model::{ProcessId, Set, digest_of};
 use crate::program::assignment::{CRASHED, Occurrence, Specification};
 use crate::program::datum::RecordShape;
@@ -222,9 +222,9 @@ impl Rulebook {
         }
         if let Err(error) = result {
             let teacher = &specification.definition;
-            let names = ProcessId::all(self.setup.process_count).map(|it| self.setup.name_of(teacher, it)).collect();
-            let texts = || values.iter().map(|value| value.to_short_source(&teacher.symbol_names)).collect::<Vec<_>>();
-            let call = specification.call_text(occurrence, &with_process_names(names, texts));
+            let texts: Vec<String> =
+                values.iter().map(|value| value.to_short_source(&teacher.symbol_names, self.setup.names())).collect();
+            let call = specification.call_text(occurrence, &texts);
             memories.error = Some(format!("the assignment can't use the values in {call}: {}", error.problem));
         }
         work
@@ -234,13 +234,13 @@ impl Rulebook {
 impl Observation {
     /// The variables that the teacher's property with this index reads, as in “decisions = {1, 2}”. Flags are left out,
     /// because “wrong = True” explains nothing.
-    pub fn values_read_by(&self, property: usize) -> String {
+    pub fn values_read_by(&self, property: usize, names: ProcessNames<'_>) -> String {
         let teacher = &self.rulebook.specification.definition;
         let read = observed_by(teacher, &teacher.properties[property]);
         let mut assignments = Vec::new();
         for (index, (variable, value)) in (0..).zip(teacher.observer_variables.iter().zip(&self.memories.variables)) {
             if read.contains(&index) && !matches!(value, Datum::Bool(_)) {
-                let text = value.to_shown_source(&teacher.symbol_names, false);
+                let text = value.to_shown_source(&teacher.symbol_names, false, names);
                 assignments.push(format!("{} = {text}", variable.name.name));
             }
         }

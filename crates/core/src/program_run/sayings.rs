@@ -2,6 +2,7 @@
 
 use super::interning::intern_bounded;
 use super::process::ProcessState;
+use crate::model::ProcessNames;
 use crate::model::compact_sort::compact_sort;
 use crate::program::Datum;
 use crate::program::definition::Definition;
@@ -11,9 +12,9 @@ use crate::sim::Narration;
 
 /// The narration of the step that led to this state, if it ran a `say` statement. The first one gives the headline. The
 /// second line has the first one's reason, or else the other headlines and the last reason.
-pub fn narration_of(program: &Definition, state: &ProcessState) -> Option<Narration> {
+pub fn narration_of(program: &Definition, state: &ProcessState, names: ProcessNames<'_>) -> Option<Narration> {
     let said = state.reports.iter().filter_map(|report| match report {
-        Report::Say { saying, values } => Some(narrate(program, saying, values)),
+        Report::Say { saying, values } => Some(narrate(program, saying, values, names)),
         Report::Sample { .. } => None,
     });
     let mut said: Vec<Narration> = said.collect();
@@ -41,19 +42,19 @@ pub fn narration_of(program: &Definition, state: &ProcessState) -> Option<Narrat
 }
 
 /// A text with these values in its placeholders.
-pub fn filled(program: &Definition, pieces: &[TextPiece], values: &[Option<Datum>]) -> String {
+pub fn filled(program: &Definition, pieces: &[TextPiece], values: &[Option<Datum>], names: ProcessNames<'_>) -> String {
     let text = |piece: &TextPiece| match piece {
         TextPiece::Literal(text) => text.clone(),
         TextPiece::Value { index, is_time } => match values.get(*index) {
-            Some(Some(value)) => value.in_words(&program.symbol_names, *is_time),
+            Some(Some(value)) => value.in_words(&program.symbol_names, *is_time, names),
             _ => "?".to_owned(),
         },
     };
     pieces.iter().map(text).collect()
 }
 
-fn narrate(program: &Definition, saying: &Saying, values: &[Option<Datum>]) -> Narration {
-    let fill = |pieces: &[TextPiece]| filled(program, pieces, values);
+fn narrate(program: &Definition, saying: &Saying, values: &[Option<Datum>], names: ProcessNames<'_>) -> Narration {
+    let fill = |pieces: &[TextPiece]| filled(program, pieces, values, names);
     let phase = saying.phase.as_ref().map_or("", |phase| intern_bounded(&phase.name));
     let narration = Narration::new(fill(&saying.headline), fill(&saying.reason)).phase(phase).key(fill(&saying.label));
     Narration { is_routine: saying.is_routine, caption: fill(&saying.note), ..narration }

@@ -56,7 +56,7 @@ pub fn plan_title(program: &Definition, plan: &Plan) -> String {
     let Some((first_offer, request)) = first_offer else { return "It starts on its own".to_owned() };
     let setup = setup_of(program, plan);
     let requesters = requests.iter().take_while(|(_, offer)| *offer == first_offer);
-    let requesters = requesters.map(|(process, _)| setup.name_of(program, *process));
+    let requesters = requesters.map(|(process, _)| setup.names().of(process).to_string());
     let mut names: Vec<String> = requesters.collect();
     let wants = if names.len() == 1 { "wants" } else { "want" };
     let last = names.pop().unwrap_or_default();

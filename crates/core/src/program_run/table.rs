@@ -71,7 +71,7 @@ impl ProgramAlgorithm {
         let value = eval(&column.value)?;
         if let Some(template) = &column.template {
             let values: Vec<_> = value.elements().unwrap_or_default().iter().cloned().map(Some).collect();
-            return Some(StateCell::value(filled(program, template, &values)));
+            return Some(StateCell::value(filled(program, template, &values, self.setup.names())));
         }
         let is_time = program.is_time_variable(role, &column.value);
         Some(self.cell_of(&value, column.style.or(is_time.then_some(CellStyle::Time)), &column.prefix))
@@ -99,7 +99,11 @@ impl ProgramAlgorithm {
     fn cell_of(&self, datum: &Datum, style: Option<CellStyle>, prefix: &str) -> StateCell {
         let (program, symbols) = (self.program(), &self.program().symbol_names);
         let source = |value: &Datum| {
-            if self.is_own { value.to_shown_source(symbols, false) } else { value.to_short_source(symbols) }
+            if self.is_own {
+                value.to_shown_source(symbols, false, self.setup.names())
+            } else {
+                value.to_short_source(symbols, self.setup.names())
+            }
         };
         let item = |item: &Datum| CellItem::new(prefix.to_owned() + &source(item.first_field().unwrap_or(item)));
         let items = || match datum {
@@ -128,10 +132,10 @@ impl ProgramAlgorithm {
             }
             (Some(CellStyle::Text), _) => StateCell::value(source(datum)),
             _ => {
-                let value = datum.to_annotated_value(style == Some(CellStyle::Time), symbols);
+                let value = datum.to_annotated_value(style == Some(CellStyle::Time), symbols, self.setup.names());
                 match (style_of(&value, self.setup.process_count), datum) {
                     (ColumnStyle::Text, Datum::List(_)) if self.is_own => StateCell::value(source(datum)),
-                    (style, _) => StateCell::of_variable(&value, style),
+                    (style, _) => StateCell::of_variable(&value, style, self.setup.names()),
                 }
             }
         }

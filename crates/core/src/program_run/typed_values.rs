@@ -2,7 +2,7 @@
 
 use super::planned::definition_of;
 use super::process::{ProcessState, StoredRecord};
-use crate::model::Variable;
+use crate::model::{ProcessNames, Variable};
 use crate::program::Datum;
 use crate::program::definition::{Definition, Owner};
 use crate::sim::{DynValue, World};
@@ -13,7 +13,7 @@ pub fn typed_variables(world: &World, state: &dyn DynValue) -> Vec<Variable> {
     if let (Ok(program), Some(state)) = (definition_of(world.plan()), ProcessState::downcast(state)) {
         let role = world.algorithm().declared_role(state.me);
         let values = program.variables_of(role).map(|it| (it.slot, state.variables.get(usize::from(it.slot))));
-        retype(&mut variables, &program, role, values.filter_map(|(slot, value)| Some((slot, value?))));
+        retype(&mut variables, &program, role, values.filter_map(|(slot, value)| Some((slot, value?))), world.names());
     }
     variables
 }
@@ -23,7 +23,7 @@ pub fn typed_stable_variables(world: &World, stable: &dyn DynValue) -> Vec<Varia
     let mut variables = world.algorithm().stable_variables(Some(stable));
     if let (Ok(program), Some(record)) = (definition_of(world.plan()), stable.as_any().downcast_ref::<StoredRecord>()) {
         let slots = program.variables_of(record.role).filter(|it| it.declaration.is_durable).map(|it| it.slot);
-        retype(&mut variables, &program, record.role, slots.zip(&record.values));
+        retype(&mut variables, &program, record.role, slots.zip(&record.values), world.names());
     }
     variables
 }
@@ -33,11 +33,12 @@ fn retype<'a>(
     program: &Definition,
     role: Owner,
     values: impl Iterator<Item = (u16, &'a Datum)>,
+    names: ProcessNames<'_>,
 ) {
     for (slot, value) in values {
         let name = program.variable_names.get(usize::from(slot));
         if let Some(variable) = variables.iter_mut().find(|it| name.is_some_and(|name| name == it.name)) {
-            variable.value = value.to_typed_value(program.holds_times(role, slot), &program.symbol_names);
+            variable.value = value.to_typed_value(program.holds_times(role, slot), &program.symbol_names, names);
         }
     }
 }

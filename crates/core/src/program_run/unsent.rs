@@ -31,7 +31,7 @@ impl UnsentMessages {
     pub fn explain(&self, plan: &Plan) -> Option<String> {
         let (first, others) = self.0.split_first()?;
         let program = definition_of(plan).ok()?;
-        let sender = setup_of(&program, plan).name_of(&program, first.sender);
+        let sender = setup_of(&program, plan).names().of(first.sender).to_string();
         let name = &program.messages.get(usize::from(first.kind))?.name.name;
         let fix = fix_for(&program.text, first)?;
         let lines: Vec<String> = others.iter().map(|it| it.location.line.to_string()).collect();

@@ -7,7 +7,6 @@ use super::algorithm::ProgramAlgorithm;
 use super::process::{ProcessState, PropertySurroundings, stored_value};
 use super::properties::observer_variables;
 use crate::model::ProcessId;
-use crate::model::id::with_process_names;
 use crate::program::interpreter::{Interpreter, Memory};
 use crate::program::output::Agenda;
 use crate::program::{Datum, PropertyDeclaration};
@@ -46,10 +45,9 @@ impl ProgramAlgorithm {
         _ = interpreter.property_holds(declaration);
         interpreter.fuel_used = 0;
         let found = interpreter.failing_cases(declaration, &|| log.borrow_mut().clear()).unwrap_or_default();
-        let (cases, comparisons) = with_process_names(self.process_names.clone(), || {
-            let comparisons = found.comparisons.iter().filter_map(|failed| interpreter.describe_comparison(failed));
-            (found.describe(&program.symbol_names), comparisons.collect())
-        });
+        let cases = found.describe(&program.symbol_names, self.setup.names());
+        let comparisons =
+            found.comparisons.iter().filter_map(|failed| interpreter.describe_comparison(failed)).collect();
 
         // Collect what it is about.
         let as_process = |value: &Datum| if let Datum::Process(process) = value { Some(*process) } else { None };
@@ -135,19 +133,22 @@ impl ProgramAlgorithm {
                     Some(state) => state.variables.get(usize::from(*slot))?,
                     None => stored_value(program, host, *slot)?,
                 };
-                let text = value.to_shown_source(&program.symbol_names, program.holds_times(role, *slot));
+                let text =
+                    value.to_shown_source(&program.symbol_names, program.holds_times(role, *slot), self.setup.names());
                 Some(format!("{} = {text}", self.names.variable_name(*slot)))
             });
             let assignments = assignments.collect::<Vec<_>>().join(", ");
             match state {
-                Some(_) => (!assignments.is_empty()).then(|| format!("{process}: {assignments}")),
+                Some(_) => {
+                    (!assignments.is_empty()).then(|| format!("{}: {assignments}", self.setup.names().of(process)))
+                }
                 None if crashed_read != Some(process) => None,
-                None if assignments.is_empty() => Some(format!("{process} is down")),
-                None => Some(format!("{process} is down, with {assignments} on its disk")),
+                None if assignments.is_empty() => Some(format!("{} is down", self.setup.names().of(process))),
+                None => Some(format!("{} is down, with {assignments} on its disk", self.setup.names().of(process))),
             }
         };
-        let describe_all = || (0..).map(ProcessId).zip(global.hosts()).filter_map(describe_process).collect();
-        let mut descriptions: Vec<String> = with_process_names(self.process_names.clone(), describe_all);
+        let mut descriptions: Vec<String> =
+            (0..).map(ProcessId).zip(global.hosts()).filter_map(describe_process).collect();
         if let Some(more @ 1..) = descriptions.len().checked_sub(MAX_DESCRIBED) {
             descriptions.truncate(MAX_DESCRIBED);
             descriptions.push(format!("and {more} more"));

@@ -5,7 +5,7 @@ use super::events::PROCESSING_TIMER;
 use super::interning::intern_bounded;
 use super::process::{ProcessState, StoredRecord};
 use crate::model::compact_sort::compact_sort;
-use crate::model::{IndicationKind, ProcessSummary, Role, RoleStyle, Value, Variable};
+use crate::model::{IndicationKind, ProcessNames, ProcessSummary, Role, RoleStyle, Value, Variable};
 use crate::program::definition::{Definition, Event, Owner};
 use crate::program::output::timer_index;
 use crate::program::{Datum, TaggedValues};
@@ -23,12 +23,12 @@ pub enum ProgramIndication {
 }
 
 impl ProgramIndication {
-    pub fn values(&self, program: &Definition) -> Vec<String> {
+    pub fn values(&self, program: &Definition, names: ProcessNames<'_>) -> Vec<String> {
         let values = match self {
             ProgramIndication::Indicated(payload) => &payload.fields[..],
             ProgramIndication::Answered(value) => std::slice::from_ref(value),
         };
-        values.iter().map(|value| value.to_text(&program.symbol_names, MAX_INDICATED_BYTES)).collect()
+        values.iter().map(|value| value.to_text(&program.symbol_names, MAX_INDICATED_BYTES, names)).collect()
     }
 }
 
@@ -126,35 +126,53 @@ impl InternedNames {
         program: &'a Definition,
         role: Owner,
         state: &'a ProcessState,
+        names: ProcessNames<'a>,
     ) -> impl Iterator<Item = (u16, Variable)> + 'a {
         program.variables_of(role).filter_map(move |variable| {
             let value = state.variables.get(usize::from(variable.slot))?;
-            let value = value.to_annotated_value(variable.is_time, &program.symbol_names);
+            let value = value.to_annotated_value(variable.is_time, &program.symbol_names, names);
             let shown = Variable::volatile(self.variable_name(variable.slot), value);
             Some((variable.slot, Variable { durable: variable.declaration.is_durable, ..shown }))
         })
     }
 
-    pub fn variables(&self, program: &Definition, role: Owner, state: &ProcessState) -> Vec<Variable> {
+    pub fn variables(
+        &self,
+        program: &Definition,
+        role: Owner,
+        state: &ProcessState,
+        names: ProcessNames<'_>,
+    ) -> Vec<Variable> {
         let error_variable =
             state.error.iter().map(|error| Variable::volatile("mistake", Value::text(error.to_string())));
-        self.named_values(program, role, state).map(|(_, variable)| variable).chain(error_variable).collect()
+        self.named_values(program, role, state, names).map(|(_, variable)| variable).chain(error_variable).collect()
     }
 
     /// Variables of a stored record.
-    pub fn stable_variables(&self, program: &Definition, record: &StoredRecord) -> Vec<Variable> {
+    pub fn stable_variables(
+        &self,
+        program: &Definition,
+        record: &StoredRecord,
+        names: ProcessNames<'_>,
+    ) -> Vec<Variable> {
         let durable = program.variables_of(record.role).filter(|variable| variable.declaration.is_durable);
         let shown = durable.zip(&record.values).map(|(variable, value)| {
-            let value = value.to_annotated_value(variable.is_time, &program.symbol_names);
+            let value = value.to_annotated_value(variable.is_time, &program.symbol_names, names);
             Variable::durable(self.variable_name(variable.slot), value)
         });
         shown.collect()
     }
 
     /// Summary of a process: its first variables in the order of declaration, without the role.
-    pub fn summary(&self, program: &Definition, role: Owner, state: &ProcessState) -> ProcessSummary {
+    pub fn summary(
+        &self,
+        program: &Definition,
+        role: Owner,
+        state: &ProcessState,
+        names: ProcessNames<'_>,
+    ) -> ProcessSummary {
         let others =
-            self.named_values(program, role, state).filter(|(slot, _)| Some(*slot) != self.role_variable(role));
+            self.named_values(program, role, state, names).filter(|(slot, _)| Some(*slot) != self.role_variable(role));
         let notes = others.take(MAX_NOTES).map(|(_, variable)| (variable.name, variable.value));
         ProcessSummary { notes: notes.collect(), ..ProcessSummary::default() }
     }
@@ -164,7 +182,8 @@ impl InternedNames {
         &self,
         program: &Definition,
         payload: &TaggedValues,
-        to_value: fn(&Datum, bool, &[String]) -> Value,
+        to_value: fn(&Datum, bool, &[String], ProcessNames<'_>) -> Value,
+        names: ProcessNames<'_>,
     ) -> Vec<(&'static str, Value)> {
         let Some(message) = program.messages.get(usize::from(payload.kind)) else { return Vec::new() };
         let fields =
@@ -176,7 +195,7 @@ impl InternedNames {
         fields
             .map(|(field, value)| {
                 let is_time = field.is_time || program.is_inferred_time(&message.name.name, &field.name);
-                (intern_bounded(&field.name), to_value(value, is_time, symbols))
+                (intern_bounded(&field.name), to_value(value, is_time, symbols, names))
             })
             .collect()
     }
@@ -186,8 +205,9 @@ impl InternedNames {
         &self,
         program: &Definition,
         indication: &ProgramIndication,
+        names: ProcessNames<'_>,
     ) -> (&'static str, IndicationKind, String) {
-        let fields = indication.values(program).join(", ");
+        let fields = indication.values(program, names).join(", ");
         let (name, kind) = match indication {
             ProgramIndication::Answered(Datum::Nothing) => {
                 return ("answer", IndicationKind::Note, "tells its client: done".to_owned());
@@ -199,7 +219,7 @@ impl InternedNames {
                 self.indications.get(usize::from(payload.kind)).copied().unwrap_or(("event", IndicationKind::Note))
             }
         };
-        if let Some(sentence) = describe_report(program, indication) {
+        if let Some(sentence) = describe_report(program, indication, names) {
             return (name, kind, sentence);
         }
         let verb = match kind {
@@ -217,11 +237,17 @@ impl InternedNames {
     }
 
     /// What happened in a step, followed by what changed and the lines that ran. It never makes up a reason.
-    pub fn narrate(&self, program: &Definition, role: Owner, step: &ProcessStep<'_>) -> Option<Narration> {
+    pub fn narrate(
+        &self,
+        program: &Definition,
+        role: Owner,
+        step: &ProcessStep<'_>,
+        names: ProcessNames<'_>,
+    ) -> Option<Narration> {
         let (before, after) = (ProcessState::downcast(step.before?)?, ProcessState::downcast(step.after)?);
-        let cause = describe_cause(program, step, before)?;
+        let cause = describe_cause(program, step, before, names)?;
         if step.step.effects.buffered && before.is_busy {
-            let reason = format!("{} is still busy, so this event has to wait its turn.", step.process);
+            let reason = format!("{} is still busy, so this event has to wait its turn.", names.of(step.process));
             return Some(Narration { is_routine: true, ..Narration::new(cause, reason) });
         }
         let changed = self.variables.iter().zip(before.variables.iter().zip(&after.variables)).enumerate();
@@ -232,11 +258,11 @@ impl InternedNames {
                 (
                     !is_role,
                     if is_role {
-                        format!("is now {}", after.to_source(&program.symbol_names))
+                        format!("is now {}", after.to_source(&program.symbol_names, names))
                     } else {
                         let is_time = program.holds_times(role, index as u16);
                         let time = after.as_time().filter(|_| is_time).map(|time| format!("sets “{name}” to {time}"));
-                        time.unwrap_or_else(|| describe_change(program, name, before, after))
+                        time.unwrap_or_else(|| describe_change(program, name, before, after, names))
                     },
                 )
             })
@@ -259,7 +285,7 @@ impl InternedNames {
             self.variables.iter().position(|name| *name == "phase").and_then(|index| after.variables.get(index));
         let scope = phase
             .filter(|_| program.roles.is_empty())
-            .map(|phase| format!("Phase: {}", phase.to_source(&program.symbol_names)));
+            .map(|phase| format!("Phase: {}", phase.to_source(&program.symbol_names, names)));
         // The values that a violated property has read say more than the line number does.
         let is_violation = program.is_language_2 && step.step.row.has(flags::VIOLATION);
         let reason = if is_violation { String::new() } else { changed + &first_line.unwrap_or_default() };
@@ -268,27 +294,36 @@ impl InternedNames {
 }
 
 /// A headline that says which event a process handled.
-fn describe_cause(program: &Definition, step: &ProcessStep<'_>, before: &ProcessState) -> Option<String> {
+fn describe_cause(
+    program: &Definition,
+    step: &ProcessStep<'_>,
+    before: &ProcessState,
+    names: ProcessNames<'_>,
+) -> Option<String> {
     let me = step.process;
     Some(match step.cause {
         ProcessStepCause::Message { from, message } => {
             let payload: &TaggedValues = message.as_any().downcast_ref()?;
-            let from = if from == me { "itself".to_owned() } else { from.to_string() };
-            format!("{me} receives {} from {from}.", program.messages.get(usize::from(payload.kind))?.name.name)
+            let from = if from == me { "itself".to_owned() } else { names.of(from).to_string() };
+            format!(
+                "{} receives {} from {from}.",
+                names.of(me),
+                program.messages.get(usize::from(payload.kind))?.name.name
+            )
         }
         ProcessStepCause::Timer { timer: PROCESSING_TIMER, .. } if before.agenda.waiting().is_empty() => {
-            format!("{me} finishes its work.")
+            format!("{} finishes its work.", names.of(me))
         }
         ProcessStepCause::Timer { timer: PROCESSING_TIMER, .. } => {
-            format!("{me} finishes its work and handles the next waiting event.")
+            format!("{} finishes its work and handles the next waiting event.", names.of(me))
         }
         ProcessStepCause::Timer { timer, .. } => {
             let name = &program.timers.get(usize::from(timer_index(timer)))?.name;
-            let key = before.agenda.key_text(timer, &program.symbol_names).map(|key| format!("[{key}]"));
-            format!("The timer “{name}{}” expires at {me}.", key.unwrap_or_default())
+            let key = before.agenda.key_text(timer, &program.symbol_names, names).map(|key| format!("[{key}]"));
+            format!("The timer “{name}{}” expires at {}.", key.unwrap_or_default(), names.of(me))
         }
         ProcessStepCause::Request { offer, .. } => {
-            format!("{me} receives the request “{}”.", program.requests.get(usize::from(offer))?.name.name)
+            format!("{} receives the request “{}”.", names.of(me), program.requests.get(usize::from(offer))?.name.name)
         }
         ProcessStepCause::Start | ProcessStepCause::Recovery => return None,
     })
@@ -310,14 +345,17 @@ fn reasons_for_dropping(program: &Definition, role: Owner) -> Vec<(Event, &'stat
 }
 
 /// Change of a variable, in words that follow the name of the process.
-fn describe_change(program: &Definition, name: &str, before: &Datum, after: &Datum) -> String {
+fn describe_change(program: &Definition, name: &str, before: &Datum, after: &Datum, names: ProcessNames<'_>) -> String {
     if let (Datum::Set(old), Datum::Set(new)) = (before, after) {
         let mut added = new.items.iter().filter(|item| !old.items.contains(*item));
         if let (Some(only), None, true) = (added.next(), added.next(), old.items.is_subset(&new.items)) {
-            return format!("adds {} to “{name}”", only.to_typed_value(false, &program.symbol_names));
+            return format!(
+                "adds {} to “{name}”",
+                only.to_typed_value(false, &program.symbol_names, names).to_text(names)
+            );
         }
     }
-    match after.to_typed_value(false, &program.symbol_names).to_string() {
+    match after.to_typed_value(false, &program.symbol_names, names).to_text(names) {
         value if value.chars().count() > MAX_NARRATED_CHARS => format!("changes “{name}”"),
         value => format!("sets “{name}” to {value}"),
     }

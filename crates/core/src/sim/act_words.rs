@@ -34,7 +34,7 @@ pub enum ParseActionError {
     )]
     Unknown { given: String, requests: String },
     #[error("unknown process “{given}”; expected a process from {first} to {last}")]
-    NoProcess { given: String, first: ProcessId, last: ProcessId },
+    NoProcess { given: String, first: String, last: String },
     #[error("“{given}” is missing a process; write “{example}”")]
     MissingProcess { given: String, example: String },
     #[error("“{given}” includes a number, but {name} doesn't take an argument")]
@@ -80,7 +80,7 @@ pub fn read_script_entry(
 ) -> Result<ScriptEntry, ParseActionError> {
     let text = text.trim();
     if let Some(rest) = text.strip_prefix("once ") {
-        let words = with_joined_names(rest, algorithm, plan);
+        let words = with_joined_names(rest, algorithm);
         let reader = ActionReader { given: text, text: &words, algorithm, plan };
         let (event, action) = reader.read_trigger()?;
         return Ok(ScriptEntry { when: When::Once(event), act: read_action(action, algorithm, plan)? });
@@ -118,7 +118,7 @@ fn read_when(text: &str) -> Option<(When, &str)> {
 
 /// Reads a fault or a request.
 pub fn read_action(text: &str, algorithm: &dyn DynAlgorithm, plan: &Plan) -> Result<Action, ParseActionError> {
-    let words = with_joined_names(text.trim(), algorithm, plan);
+    let words = with_joined_names(text.trim(), algorithm);
     let reader = ActionReader { given: text.trim(), text: &words, algorithm, plan };
     match reader.read_fault() {
         Ok(Some(fault)) => Ok(Action::Fault(fault)),
@@ -141,21 +141,21 @@ pub(crate) fn read_process(
     algorithm: &dyn DynAlgorithm,
     plan: &Plan,
 ) -> Result<ProcessId, ParseActionError> {
-    let names = algorithm.process_names().unwrap_or_else(|| plan.process_names());
+    let names = algorithm.names();
     let is_named = |name: &String| name.replace(' ', "") == word.replace(' ', "");
-    let by_name = names.iter().position(is_named).map(|index| ProcessId(index as u16));
+    let by_name = names.0.iter().position(is_named).map(|index| ProcessId(index as u16));
     let by_letter = || ProcessId::all(plan.processes).find(|process| process.letter().eq_ignore_ascii_case(word));
     by_name.or_else(by_letter).ok_or_else(|| ParseActionError::NoProcess {
         given: word.to_owned(),
-        first: ProcessId(0),
-        last: ProcessId(plan.processes.saturating_sub(1)),
+        first: names.of(ProcessId(0)).to_string(),
+        last: names.of(ProcessId(plan.processes.saturating_sub(1))).to_string(),
     })
 }
 
 /// Turns each name with a number, such as `Replica 1`, into one word.
-fn with_joined_names(text: &str, algorithm: &dyn DynAlgorithm, plan: &Plan) -> String {
-    let names = algorithm.process_names().unwrap_or_else(|| plan.process_names());
-    let mut roles: Vec<&str> = names.iter().filter_map(|name| Some(name.rsplit_once(' ')?.0)).collect();
+fn with_joined_names(text: &str, algorithm: &dyn DynAlgorithm) -> String {
+    let names = algorithm.names();
+    let mut roles: Vec<&str> = names.0.iter().filter_map(|name| Some(name.rsplit_once(' ')?.0)).collect();
     roles.dedup();
     let mut joined = String::new();
     for word in text.split_whitespace() {
@@ -395,7 +395,10 @@ impl ActionReader<'_> {
             let value = match (argument.process(min), argument.process(max)) {
                 (Some(first), Some(last)) => match self.read_process(value) {
                     Ok(process) if (first..=last).contains(&process) => u32::from(process.0 - first.0) + min,
-                    _ => return Err(ParseActionError::NoProcess { given: value.to_owned(), first, last }),
+                    _ => {
+                        let [first, last] = [first, last].map(|process| self.algorithm.names().of(process).to_string());
+                        return Err(ParseActionError::NoProcess { given: value.to_owned(), first, last });
+                    }
                 },
                 _ => match value.parse() {
                     Ok(value) if (min..=max).contains(&value) => value,

@@ -19,6 +19,8 @@ pub fn only_argument(kind: &RequestKind<&str>) -> Vec<Argument> {
 
 /// The arguments of a request as a script writes them after its name, each with a space in front: “ key=1 value=2”.
 pub fn arguments_text(algorithm: &dyn DynAlgorithm, offer: u8, number: u32) -> String {
-    let text = |argument: &Argument| format!(" {}={}", argument.name, argument.text(argument.value_in(number)));
+    let text = |argument: &Argument| {
+        format!(" {}={}", argument.name, argument.text(argument.value_in(number), algorithm.names()))
+    };
     arguments_of(algorithm, offer).iter().map(text).collect()
 }

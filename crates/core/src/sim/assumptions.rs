@@ -19,16 +19,22 @@ use super::plan::{MAX_TIME, Plan};
 use super::property::PropertyInfo;
 use crate::faults::Fault;
 use crate::links::{CutPolicy, DelayDistribution, LinkAbstraction, MAX_DELAY, Network, TimingModel};
-use crate::model::{CardOf, FailureModel, LinkGuarantee, ProcessId, Synchrony, Time, Variant, interned};
+use crate::model::{CardOf, FailureModel, LinkGuarantee, ProcessId, ProcessNames, Synchrony, Time, Variant, interned};
 
-/// Links that an error is about: one link, or with `None` all links without an override.
+/// Links that an error is about: one link by the names of its ends, or with `None` all links without an override.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct AffectedLinks(pub Option<(ProcessId, ProcessId)>);
+pub struct AffectedLinks(Option<[&'static str; 2]>);
+
+impl AffectedLinks {
+    pub fn of(link: Option<(ProcessId, ProcessId)>, names: ProcessNames<'_>) -> AffectedLinks {
+        AffectedLinks(link.map(|(from, to)| [from, to].map(|end| interned(&names.of(end).to_string()))))
+    }
+}
 
 impl fmt::Display for AffectedLinks {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.0 {
-            Some((from, to)) => write!(f, "the link from {from} to {to}"),
+            Some([from, to]) => write!(f, "the link from {from} to {to}"),
             None => f.write_str("the network"),
         }
     }
@@ -150,8 +156,12 @@ impl Plan {
         let first = algorithm.unmet_assumption();
         let declared = algorithm.unmet_settings().iter().map(|assumption| assumption.clause);
         let settings = first.into_iter().chain(declared.filter(|clause| Some(*clause) != first));
-        let of_card =
-            self.unmet_by_card(algorithm.card(), &self.scripted_actions(), &|process| algorithm.uses_storage(process));
+        let of_card = self.unmet_by_card(
+            algorithm.card(),
+            &self.scripted_actions(),
+            &|process| algorithm.uses_storage(process),
+            algorithm.names(),
+        );
         settings.chain(self.unmet_by_role(algorithm)).map(UnmetAssumption::Settings).chain(of_card).collect()
     }
 
@@ -192,11 +202,10 @@ impl Plan {
     }
 
     /// Networks of the plan: the general one, then those of single links.
-    pub(crate) fn networks(&self) -> impl Iterator<Item = (AffectedLinks, &Network)> + '_ {
+    pub(crate) fn networks(&self) -> impl Iterator<Item = (Option<(ProcessId, ProcessId)>, &Network)> + '_ {
         let overrides = self.links.iter();
-        let override_networks =
-            overrides.filter_map(|rule| Some((AffectedLinks(Some((rule.from, rule.to))), rule.network.as_ref()?)));
-        std::iter::once((AffectedLinks(None), &self.network)).chain(override_networks)
+        let override_networks = overrides.filter_map(|rule| Some((Some((rule.from, rule.to)), rule.network.as_ref()?)));
+        std::iter::once((None, &self.network)).chain(override_networks)
     }
 
     /// Bound on delays: from this time on, every message that nobody interferes with arrives within this many
@@ -234,7 +243,8 @@ impl Plan {
                 return Some(PlanContradiction::Stretch { given: before });
             }
         }
-        self.networks().find_map(|(which, network)| {
+        self.networks().find_map(|(link, network)| {
+            let which = AffectedLinks::of(link, ProcessNames::LETTERS);
             let min = network.delay.bounds().0;
             let waits_while_down = network.flap.is_some_and(|flap| flap.in_transit == CutPolicy::Wait);
             match network.bandwidth {
@@ -247,8 +257,8 @@ impl Plan {
 
     /// Assumptions of this card that the plan does not meet, worst first. A card doesn't say which processes use
     /// their disks, so this assumes that all of them do; [`Plan::all_unmet_assumptions`] asks the algorithm.
-    pub fn unmet_assumptions(&self, card: &CardOf<'_>) -> Vec<UnmetAssumption> {
-        self.unmet_by_card(card, &self.scripted_actions(), &|_| true)
+    pub fn unmet_assumptions(&self, card: &CardOf<'_>, names: ProcessNames<'_>) -> Vec<UnmetAssumption> {
+        self.unmet_by_card(card, &self.scripted_actions(), &|_| true, names)
     }
 
     fn scripted_actions(&self) -> Vec<&Action> {
@@ -260,9 +270,11 @@ impl Plan {
         card: &CardOf<'_>,
         script: &[&Action],
         uses_storage: &dyn Fn(ProcessId) -> bool,
+        names: ProcessNames<'_>,
     ) -> Vec<UnmetAssumption> {
         let mut unmet = Vec::new();
-        for (which, network) in self.networks() {
+        for (link, network) in self.networks() {
+            let which = AffectedLinks::of(link, names);
             self.add_unmet_by_network(card, which, network, &mut unmet);
         }
         if card.timing == Synchrony::Synchronous
@@ -408,8 +420,13 @@ pub fn set_fifo(plan: &mut Plan, is_fifo: bool) {
 }
 
 /// Like [`Plan::unmet_assumptions`], with these actions in place of the plan's script.
-pub fn unmet_by_actions(plan: &Plan, card: &CardOf<'_>, actions: &[&Action]) -> Vec<UnmetAssumption> {
-    plan.unmet_by_card(card, actions, &|_| true)
+pub fn unmet_by_actions(
+    plan: &Plan,
+    card: &CardOf<'_>,
+    actions: &[&Action],
+    names: ProcessNames<'_>,
+) -> Vec<UnmetAssumption> {
+    plan.unmet_by_card(card, actions, &|_| true, names)
 }
 
 /// Clause that says how a fault loses messages; `None` if it loses none.

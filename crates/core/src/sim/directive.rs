@@ -1,7 +1,6 @@
 //! Directives: the steps that let time pass, change a link, switch automatic requests, prescribe a random draw, or mark
 //! an endless loop.
 
-use std::fmt;
 use std::rc::Rc;
 
 use super::action::{Action, Refusal};
@@ -12,7 +11,7 @@ use super::scaled;
 use super::step::{Cause, EventKind, NO_PROCESS, Step};
 use super::stored_action::StoredAction;
 use super::world::World;
-use crate::model::{MILLISECOND, ProcessId, SECOND, Time, digest_of};
+use crate::model::{MILLISECOND, ProcessId, ProcessNames, SECOND, Time, digest_of};
 
 /// The greatest number of prescribed draws that can wait to be made.
 const MAX_PRESCRIBED: usize = 4_096;
@@ -71,6 +70,48 @@ impl Directive {
     /// run is the same run.
     pub fn action(self) -> Action {
         StoredAction::from(Action::Directive(self)).into()
+    }
+
+    /// The directive as a clause, such as "time advances by 500 ms".
+    pub fn to_text(self, names: ProcessNames<'_>) -> String {
+        match self {
+            Directive::Wait { micros } => format!("time advances by {}", wait_text(micros)),
+            Directive::Draw(process, DrawOutcome::Number(number)) => {
+                format!("{} is about to draw the random number {number}", names.of(process))
+            }
+            Directive::Draw(process, DrawOutcome::DelayNumber(number)) => {
+                format!("{} is about to draw {} for a delay", names.of(process), delay_text(number))
+            }
+            Directive::Draw(process, DrawOutcome::Element(position) | DrawOutcome::DelayElement(position)) => {
+                format!("{} is about to choose option {}", names.of(process), u64::from(position) + 1)
+            }
+            Directive::InitialDraw(process, DrawOutcome::Number(number)) => {
+                format!("{} draws the random number {number} when it starts", names.of(process))
+            }
+            Directive::InitialDraw(process, DrawOutcome::DelayNumber(number)) => {
+                format!("{} draws {} for a delay when it starts", names.of(process), delay_text(number))
+            }
+            Directive::InitialDraw(process, DrawOutcome::Element(position) | DrawOutcome::DelayElement(position)) => {
+                format!("{} chooses option {} when it starts", names.of(process), u64::from(position) + 1)
+            }
+            Directive::LoopContinues => {
+                "only counters and random draws can differ from here on, so the loop never ends".to_owned()
+            }
+            Directive::LoopStarts => "an endless loop starts here".to_owned(),
+            Directive::LoopRepeats => {
+                "the system is back where the loop started, so these steps repeat forever".to_owned()
+            }
+            Directive::Link { from, to, both: true, change } => {
+                format!("the link between {} and {} {change}", names.of(from), names.of(to))
+            }
+            Directive::Link { from, to, both: false, change } => {
+                format!("the link from {} to {} {change}", names.of(from), names.of(to))
+            }
+            Directive::AutomaticRequests { interval_ms: 0, .. } => "automatic requests stop".to_owned(),
+            Directive::AutomaticRequests { interval_ms, .. } => {
+                format!("a request now arrives automatically every {}", Time(u64::from(interval_ms) * MILLISECOND))
+            }
+        }
     }
 
     /// A word or two for the diagram.
@@ -144,46 +185,6 @@ pub fn wait_text(micros: u64) -> String {
         }
     }
     parts.join(" ")
-}
-
-/// The directive as a clause, such as "time advances by 500 ms".
-impl fmt::Display for Directive {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match *self {
-            Directive::Wait { micros } => write!(f, "time advances by {}", wait_text(micros)),
-            Directive::Draw(process, DrawOutcome::Number(number)) => {
-                write!(f, "{process} is about to draw the random number {number}")
-            }
-            Directive::Draw(process, DrawOutcome::DelayNumber(number)) => {
-                write!(f, "{process} is about to draw {} for a delay", delay_text(number))
-            }
-            Directive::Draw(process, DrawOutcome::Element(position) | DrawOutcome::DelayElement(position)) => {
-                write!(f, "{process} is about to choose option {}", u64::from(position) + 1)
-            }
-            Directive::InitialDraw(process, DrawOutcome::Number(number)) => {
-                write!(f, "{process} draws the random number {number} when it starts")
-            }
-            Directive::InitialDraw(process, DrawOutcome::DelayNumber(number)) => {
-                write!(f, "{process} draws {} for a delay when it starts", delay_text(number))
-            }
-            Directive::InitialDraw(process, DrawOutcome::Element(position) | DrawOutcome::DelayElement(position)) => {
-                write!(f, "{process} chooses option {} when it starts", u64::from(position) + 1)
-            }
-            Directive::LoopContinues => {
-                f.write_str("only counters and random draws can differ from here on, so the loop never ends")
-            }
-            Directive::LoopStarts => f.write_str("an endless loop starts here"),
-            Directive::LoopRepeats => {
-                f.write_str("the system is back where the loop started, so these steps repeat forever")
-            }
-            Directive::Link { from, to, both: true, change } => write!(f, "the link between {from} and {to} {change}"),
-            Directive::Link { from, to, both: false, change } => write!(f, "the link from {from} to {to} {change}"),
-            Directive::AutomaticRequests { interval_ms: 0, .. } => f.write_str("automatic requests stop"),
-            Directive::AutomaticRequests { interval_ms, .. } => {
-                write!(f, "a request now arrives automatically every {}", Time(u64::from(interval_ms) * MILLISECOND))
-            }
-        }
-    }
 }
 
 /// A number that was drawn for a delay. A small one is most likely a factor, as in `random(1, 3) * 50 ms`.

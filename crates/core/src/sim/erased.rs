@@ -31,7 +31,9 @@ use crate::history::{Datum, OperationKind};
 use crate::model::argument::Argument;
 use crate::model::process_parts::ProcessParts;
 use crate::model::state_picture::StatePicture;
-use crate::model::{Badge, IndicationKind, ProcessId, ProcessSummary, ReplyVerdict, Role, Time, Value, Variable};
+use crate::model::{
+    Badge, IndicationKind, ProcessId, ProcessNames, ProcessSummary, ReplyVerdict, Role, Time, Value, Variable,
+};
 
 /// The name of a timer that the algorithm doesn't have.
 pub(crate) const UNKNOWN_TIMER: &str = "unknown timer";
@@ -316,8 +318,8 @@ pub trait DynAlgorithm {
         self.wrapped()?.declared_role(process)
     }
     /// The names of the processes, in order, if they aren't simply letters.
-    fn process_names(&self) -> Option<Rc<[String]>> {
-        self.wrapped()?.process_names()
+    fn names(&self) -> ProcessNames<'_> {
+        self.wrapped().map_or(ProcessNames::LETTERS, DynAlgorithm::names)
     }
     /// Whether a violation is described by a list of values instead of a sentence. That makes a poor headline, so the
     /// step keeps its own, and the violation goes on the second line.

@@ -3,7 +3,7 @@
 
 use super::contract::Algorithm;
 use super::property::GlobalState;
-use crate::model::{ProcessId, ProcessSummary, QuorumProgress, Time};
+use crate::model::{ProcessId, ProcessNames, ProcessSummary, QuorumProgress, Time};
 
 /// Identity and clock of a process: all that it can read of itself besides its state.
 #[derive(Clone, Copy, Debug)]
@@ -48,16 +48,20 @@ impl Holdings {
     }
 
     /// Holdings derived from a summary: its cells and its last quorum, or else its first two notes.
-    pub fn from_summary(summary: &ProcessSummary) -> Holdings {
+    pub fn from_summary(summary: &ProcessSummary, names: ProcessNames<'_>) -> Holdings {
         let vector_cells = summary.vector.iter().zip(0u16..).map(|(entry, index)| HeldCell {
             settled: entry.number > 0,
-            ..HeldCell::new(ProcessId(index), entry.number)
+            ..HeldCell::new(names.of(ProcessId(index)), entry.number)
         });
         let log = summary.cells.iter();
         let log = log.map(|cell| HeldCell { settled: cell.settled, tint: cell.tint, ..HeldCell::new("", &cell.text) });
         let cells: Vec<HeldCell> = if summary.vector.is_empty() { log.collect() } else { vector_cells.collect() };
         let count = HeldCount::from_summary(summary);
-        let notes = summary.notes.iter().take(2).map(|(name, value)| format!("{name} {value}").trim().to_owned());
+        let notes = summary
+            .notes
+            .iter()
+            .take(2)
+            .map(|(name, value)| format!("{name} {}", value.to_text(names)).trim().to_owned());
         let has_cells_or_count = !cells.is_empty() || count.is_some();
         let label = if has_cells_or_count { String::new() } else { notes.collect::<Vec<String>>().join(" · ") };
         Holdings { cells, label, count, ..Holdings::default() }

@@ -1,6 +1,6 @@
 //! The notation in which questions name an indication: `leader`, `deliver(7)`, or `vote(term = 2, candidate = B)`.
 
-use crate::model::Value;
+use crate::model::{ProcessNames, Value};
 
 /// Stands for any value of a field, and marks that field as the one to read.
 const UNKNOWN: &str = "?";
@@ -41,11 +41,11 @@ impl<'a> IndicationPattern<'a> {
     }
 
     /// Whether an indication has these fields. Values without names may occur anywhere in it, also in a collection.
-    pub fn matches(self, name: &str, fields: &[(&str, Value)]) -> bool {
+    pub fn matches(self, name: &str, fields: &[(&str, Value)], names: ProcessNames<'_>) -> bool {
         if name != self.name {
             return name == self.text;
         }
-        let values: Vec<String> = fields.iter().map(|(_, value)| value.to_string()).collect();
+        let values: Vec<String> = fields.iter().map(|(_, value)| value.to_text(names)).collect();
         let is_met = |(field, wanted): &(&str, &str)| {
             fields
                 .iter()

@@ -467,7 +467,11 @@ impl DynAlgorithm for InstanceLayer {
             narration.reason =
                 format!("This step belongs to {} {}, so it doesn’t affect any later one.", self.names.noun, index + 1);
         } else if latest.is_some_and(|latest| index > latest) {
-            narration.reason = format!("This applies to the next {} that reaches {}.", self.names.noun, step.process);
+            narration.reason = format!(
+                "This applies to the next {} that reaches {}.",
+                self.names.noun,
+                self.inner.names().of(step.process)
+            );
         }
         Some(narration.scope(format!("{} {}", self.names.title, index + 1)))
     }

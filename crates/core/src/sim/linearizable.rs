@@ -23,7 +23,7 @@ use super::telling::ProcessStep;
 use crate::clocks::Timestamp;
 use crate::history::{Datum, OperationKind, SequentialSpec};
 use crate::model::process_parts::ProcessParts;
-use crate::model::{Badge, Map, ProcessId, ProcessSummary, Role, Synchrony, Value, Variable};
+use crate::model::{Badge, Map, ProcessId, ProcessNames, ProcessSummary, Role, Synchrony, Value, Variable};
 
 const NAME: &str = "linearizable";
 /// The property's name if the algorithm already has a property called [`NAME`].
@@ -160,14 +160,19 @@ impl Monitor {
             match algorithm.answer(&**indication) {
                 Some(ClientResponse::Ends(result)) if self.orders.awaits(caller) => {
                     let foreign = algorithm.relevance().and_then(|_| algorithm.client_result(&**indication));
-                    self.answer(caller, if foreign.is_some() { FOREIGN_RESULT } else { result }, foreign)?;
+                    self.answer(
+                        caller,
+                        if foreign.is_some() { FOREIGN_RESULT } else { result },
+                        foreign,
+                        algorithm.names(),
+                    )?;
                 }
                 Some(ClientResponse::Does(kind)) => {
                     if let Some(call) = call_of(self.spec, kind, None) {
                         // The operation gets a number of its own, so that its answer can't complete another one.
                         let caller = (event.process, Some(u64::MAX));
                         self.orders.call(caller, None, call);
-                        self.answer(caller, None, None)?;
+                        self.answer(caller, None, None, algorithm.names())?;
                     }
                 }
                 // An algorithm in Rust may report a result at every replica on purpose.
@@ -182,7 +187,13 @@ impl Monitor {
     }
 
     /// `foreign` is the program's own answer if [`FOREIGN_RESULT`] stands in for it.
-    fn answer(&mut self, caller: Caller, result: Item, foreign: Option<Datum>) -> Result<(), ClientVerdict> {
+    fn answer(
+        &mut self,
+        caller: Caller,
+        result: Item,
+        foreign: Option<Datum>,
+        names: ProcessNames<'_>,
+    ) -> Result<(), ClientVerdict> {
         self.unanswered = self.unanswered.saturating_sub(1);
         if self.unanswered == 0 {
             self.operations = self.operations.keys().map(|request| (*request, true)).collect();
@@ -196,7 +207,7 @@ impl Monitor {
                 ClientVerdict::Unknown("there are too many overlapping client operations to check")
             }
             Rejection::Impossible { key, call, possible, holder } => {
-                let sentence = describe(caller.0, (key, call), (result, foreign), &possible, holder);
+                let sentence = describe(caller.0, (key, call), (result, foreign), &possible, holder, names);
                 ClientVerdict::Violated(Violation { process: Some(caller.0), variable: "", sentence })
             }
         })
@@ -210,10 +221,13 @@ fn describe(
     (result, foreign): (Item, Option<Datum>),
     possible: &[Item],
     holder: Option<ProcessId>,
+    names: ProcessNames<'_>,
 ) -> String {
     let name = match (call, holder) {
-        (Call::Acquire, Some(holder)) => return format!("{process} acquires the lock while {holder} holds it"),
-        (Call::Release, _) => return format!("{process} releases a lock that it doesn't hold"),
+        (Call::Acquire, Some(holder)) => {
+            return format!("{} acquires the lock while {} holds it", names.of(process), names.of(holder));
+        }
+        (Call::Release, _) => return format!("{} releases a lock that it doesn't hold", names.of(process)),
         (Call::Read, _) if let Some(key) = key => &format!("get({key})"),
         (Call::Read, _) => "read",
         (Call::CompareAndSet(old, new), _) => &format!("cas({old}, {new})"),
@@ -234,7 +248,7 @@ fn describe(
         _ => "no order of the operations explains that result".to_owned(),
     };
     let result = foreign.map_or_else(|| show(&result), |foreign| foreign.to_string());
-    format!("{process}'s {name} returns {result}, but {reason}")
+    format!("{}'s {name} returns {result}, but {reason}", names.of(process))
 }
 
 impl ClientMonitor for Monitor {

@@ -50,6 +50,7 @@ mod tests {
     use std::cell::Cell;
 
     use super::*;
+    use crate::model::ProcessNames;
     use crate::model::Value;
     use crate::sim::ColumnStyle;
 
@@ -75,7 +76,7 @@ mod tests {
         let variable = Value::List((1..=5_000).map(Value::Number).collect());
         let logs = [
             StateCell::log(cell_items(1..=5_000, CellItem::new), 0),
-            StateCell::of_variable(&variable, ColumnStyle::Log),
+            StateCell::of_variable(&variable, ColumnStyle::Log, ProcessNames::LETTERS),
         ];
         for log in logs {
             let StateCell::Log { first, entries, .. } = log else { panic!("{log:?}") };

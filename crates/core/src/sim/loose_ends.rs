@@ -56,14 +56,14 @@ pub(crate) fn loose_ends(world: &World) -> Vec<String> {
     // An entry such as "crash A after 3 sends" counts as played once the crash is armed.
     for (process, host) in (0..).map(ProcessId).zip(world.hosts()) {
         if host.armed_crash().is_some() {
-            phrases
-                .push(world.with_names(|| format!("the planned crash of {process} (it hadn't happened by the end)")));
+            phrases.push(format!("the planned crash of {} (it hadn't happened by the end)", world.names().of(process)));
         }
     }
     if let Some(process) = world.overtaken_crash {
-        phrases.push(
-            world.with_names(|| format!("any planned crash that a later one replaced (as happened at {process})")),
-        );
+        phrases.push(format!(
+            "any planned crash that a later one replaced (as happened at {})",
+            world.names().of(process)
+        ));
     }
     phrases
 }

@@ -31,7 +31,7 @@ impl World {
     /// The first link that has been changed to lose every message.
     fn dead_link(&self) -> Option<UnmetAssumption> {
         let (from, to, _) = self.link_changes().find(|(.., change)| change.loss_percent == 100)?;
-        Some(UnmetAssumption::Unfair { which: AffectedLinks(Some((from, to))) })
+        Some(UnmetAssumption::Unfair { which: AffectedLinks::of(Some((from, to)), self.names()) })
     }
 
     /// Clause that says why a missed liveness property is not the algorithm's fault in this run, if so. Losses to or
@@ -43,7 +43,8 @@ impl World {
         match relevant_losses.map(|(_, count)| *count).sum::<u32>() {
             0 => {
                 let is_unfair = |unmet: &UnmetAssumption| matches!(unmet, UnmetAssumption::Unfair { .. });
-                let unmet = self.plan.unmet_assumptions(card).into_iter().find(is_unfair).or(self.dead_link())?;
+                let unmet =
+                    self.plan.unmet_assumptions(card, self.names()).into_iter().find(is_unfair).or(self.dead_link())?;
                 Some(format!("{} {unmet}", card.name))
             }
             1 => Some(format!("a message was lost, but {} assumes reliable links", card.name)),

@@ -23,8 +23,8 @@ use super::property::{DynGlobalState, FirstViolation, LivenessProgress, Property
 use super::recorded_as::KnownAlgorithm;
 use crate::faults::{Fault, When};
 use crate::model::{
-    Badge, Card, FailureModel, LinkGuarantee, MessageFamily, MessageKind, ProcessId, ProcessRange, ReplyVerdict, Role,
-    RoleStyle, Synchrony, Time, Value, Variable, digest_of, interned,
+    Badge, Card, FailureModel, LinkGuarantee, MessageFamily, MessageKind, ProcessId, ProcessNames, ProcessRange,
+    ReplyVerdict, Role, RoleStyle, Synchrony, Time, Value, Variable, digest_of, interned,
 };
 use crate::recorded::{MAX_PROCESSES, Recorded, RecordedEvent, RecordedRun};
 
@@ -73,12 +73,6 @@ pub enum Delivery {
 }
 
 impl Plan {
-    /// Names of the processes in a recorded run; none where they go by letters.
-    pub fn process_names(&self) -> Rc<[String]> {
-        let processes = self.recorded.iter().flat_map(|recorded| &recorded.0.processes);
-        processes.map(|process| process.name.clone()).collect()
-    }
-
     /// Plan of a recorded run: its processes crash and recover as the record says.
     pub fn of_recorded(run: Arc<RecordedRun>) -> Plan {
         let script = run.status_changes().into_iter().map(|change| {
@@ -109,6 +103,7 @@ pub(super) fn replay(run: Arc<RecordedRun>, known: Option<KnownAlgorithm>) -> Rc
         remarks.entry(event).or_default().push(index);
     }
     let states = states_after_events(&run);
+    let names = run.processes.iter().map(|process| process.name.clone()).collect();
     let mut kind_of = Vec::new();
     let record = RunWithFacts::new(run, |run| {
         let facts = if let Some(known) = known {
@@ -124,7 +119,7 @@ pub(super) fn replay(run: Arc<RecordedRun>, known: Option<KnownAlgorithm>) -> Rc
         let hints = Hints { random_reaches_state: false, ..Hints::DEFAULT };
         AlgorithmFacts { hints, recorded: Some(run), ..facts }
     });
-    Rc::new(Replay { run_with_facts: record, message_kinds: kind_of, remarks_by_event: remarks, states })
+    Rc::new(Replay { run_with_facts: record, message_kinds: kind_of, remarks_by_event: remarks, states, names })
 }
 
 /// Kinds of message in a record, one for each distinct text, and the index of each message's kind.
@@ -207,6 +202,7 @@ struct Replay {
     /// Indices of the record's remarks (inconsistencies found in it), by event.
     remarks_by_event: BTreeMap<u32, Vec<u32>>,
     states: Vec<RecordedState>,
+    names: Vec<String>,
 }
 
 /// State of a process.
@@ -322,6 +318,10 @@ impl Replay {
 }
 
 impl DynAlgorithm for Replay {
+    fn names(&self) -> ProcessNames<'_> {
+        ProcessNames(&self.names)
+    }
+
     fn facts(&self) -> &AlgorithmFacts<'_> {
         self.run_with_facts.borrow_dependent()
     }

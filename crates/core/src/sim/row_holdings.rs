@@ -17,7 +17,10 @@ pub(crate) fn holdings_from_row(
     let in_columns = columns.iter().filter(|column| !column.is_optional).filter_map(|column| {
         let declared = row.cells.iter().find(|(name, _)| *name == column.name).map(|(_, cell)| cell.clone());
         let variable = variables.iter().find(|variable| variable.name == column.name);
-        Some((column.heading, declared.or_else(|| Some(StateCell::of_variable(&variable?.value, column.style)))?))
+        Some((
+            column.heading,
+            declared.or_else(|| Some(StateCell::of_variable(&variable?.value, column.style, algorithm.names())))?,
+        ))
     });
     let cells: Vec<(&str, StateCell)> = if row.pairs.is_empty() { in_columns.collect() } else { row.pairs.clone() };
     let filled = cells.into_iter().filter(|(_, cell)| *cell != StateCell::Blank).take(COLUMN_COUNT);

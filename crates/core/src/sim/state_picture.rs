@@ -2,7 +2,6 @@
 
 use super::property::DynGlobalState;
 use super::world::World;
-use crate::model::id::with_process_names;
 use crate::model::state_picture::{PictureData, PictureKind, Place};
 use crate::model::{ProcessId, Time};
 
@@ -10,8 +9,7 @@ use crate::model::{ProcessId, Time};
 pub fn picture_of(world: &World, actor: Option<ProcessId>, now: Time) -> Option<PictureData> {
     let (algorithm, epoch) = (world.algorithm(), world.epoch());
     let global = DynGlobalState { now: Time(now.0.saturating_add(epoch.0)), ..world.global_state(actor) };
-    let names = algorithm.process_names().unwrap_or_default();
-    let mut data = with_process_names(names, || algorithm.state_picture(&global, epoch))?.data;
+    let mut data = algorithm.state_picture(&global, epoch)?.data;
     if data.kind == PictureKind::Intervals && data.axes[0].is_empty() {
         // Everywhere else, the reader sees the time since the start of the run.
         let since_start = |time: &mut i64| *time = time.saturating_sub_unsigned(epoch.0);

@@ -5,7 +5,7 @@ use std::fmt::{self, Display};
 
 use super::long_lists::{cell_items, folded, log_from};
 use super::view_spec::ColumnStyle;
-use crate::model::{ProcessId, Value};
+use crate::model::{ProcessId, ProcessNames, Value};
 
 /// A process's role, and those of its cells that aren't simply a variable.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -207,13 +207,14 @@ impl StateCell {
     }
 
     /// The cell for a variable in a column of this style.
-    pub fn of_variable(value: &Value, style: ColumnStyle) -> StateCell {
+    pub fn of_variable(value: &Value, style: ColumnStyle, names: ProcessNames<'_>) -> StateCell {
+        let item = |value: &Value| CellItem::new(value.to_text(names));
         let items: Vec<CellItem> = match value {
-            Value::List(values) if matches!(style, ColumnStyle::Slots) => values.iter().map(CellItem::new).collect(),
-            Value::List(values) => cell_items(values.iter(), CellItem::new),
-            Value::Processes(processes) => processes.iter().map(CellItem::new).collect(),
+            Value::List(values) if matches!(style, ColumnStyle::Slots) => values.iter().map(item).collect(),
+            Value::List(values) => cell_items(values.iter(), item),
+            Value::Processes(processes) => processes.iter().map(|process| CellItem::new(names.of(process))).collect(),
             Value::Truth(truth) => return StateCell::value(truth),
-            other => return StateCell::value(other),
+            other => return StateCell::Value(item(other)),
         };
         match style {
             ColumnStyle::Log => StateCell::log(items, 0),

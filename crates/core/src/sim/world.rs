@@ -24,8 +24,9 @@ use super::verdict::SkippedEvents;
 use crate::clocks;
 use crate::faults::Fault;
 use crate::links::Network;
-use crate::model::id::with_process_names;
-use crate::model::{Digest, Map, ProcessId, Role, RoleStyle, StateHasher, Time, Variable, digest_of, interned};
+use crate::model::{
+    Digest, Map, ProcessId, ProcessNames, Role, RoleStyle, StateHasher, Time, Variable, digest_of, interned,
+};
 
 /// World: every process's state, every message in flight, every pending timer, every fault in force. Cheap to clone.
 #[derive(Clone)]
@@ -241,10 +242,8 @@ impl World {
         &self.plan
     }
 
-    /// Writes a report with the names of this world's processes. A worker in the page has shown no run, so it doesn't
-    /// know them otherwise.
-    pub(crate) fn with_names<T>(&self, write: impl FnOnce() -> T) -> T {
-        with_process_names(self.algorithm.process_names().unwrap_or_else(|| self.plan.process_names()), write)
+    pub fn names(&self) -> ProcessNames<'_> {
+        self.algorithm.names()
     }
 
     /// Copy of this world that goes on with another seed. Messages in flight keep their times of arrival.

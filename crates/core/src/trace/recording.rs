@@ -21,8 +21,7 @@ use super::moments::{Keyframe, StateSize, WorldCache};
 use crate::causality::CausalOrder;
 use crate::clocks::PhysicalClock;
 use crate::faults::When;
-use crate::model::id::with_process_names;
-use crate::model::{Map, MessageId, ProcessId, ReplyVerdict, Time};
+use crate::model::{Map, MessageId, ProcessId, ProcessNames, ReplyVerdict, Time};
 use crate::sim::UnmetAssumption;
 use crate::sim::budget::MAX_MESSAGES;
 use crate::sim::{
@@ -115,8 +114,7 @@ impl Recording {
         let spacing = 256u32.max(8 * u32::from(plan.processes));
         let causal_order = RefCell::new(Rc::new(CausalOrder::new(plan.processes)));
         let density = RefCell::new(Rc::new(EventDensity::new(plan.processes)));
-        let names = algorithm.process_names().unwrap_or_else(|| plan.process_names());
-        let head = Rc::new(with_process_names(names, || World::new(algorithm, plan, &mut scratch)));
+        let head = Rc::new(World::new(algorithm, plan, &mut scratch));
         let mut recording = Recording {
             rows: ChunkedVec::default(),
             messages: ChunkedVec::default(),
@@ -161,15 +159,6 @@ impl Recording {
         if self.is_out_of_fuel() {
             return false;
         }
-        // A violation's sentence names processes, and another run may still be shown while this one is recorded. A log
-        // has no properties, and it would take long to collect its names for each event.
-        match self.plan().recorded {
-            Some(_) => self.record_next(),
-            None => with_process_names(self.process_names(), || self.record_next()),
-        }
-    }
-
-    fn record_next(&mut self) -> bool {
         let last = self.last();
         if self.rows.retained_len() as u32 >= MAX_EVENTS || self.messages.retained_len() as u32 >= MAX_MESSAGES {
             return false;
@@ -314,8 +303,8 @@ impl Recording {
     }
 
     /// The names of the processes, from the algorithm's roles or from a recorded run. It's empty if they go by letters.
-    pub fn process_names(&self) -> Rc<[String]> {
-        self.algorithm().process_names().unwrap_or_else(|| self.plan().process_names())
+    pub fn names(&self) -> ProcessNames<'_> {
+        self.algorithm().names()
     }
 
     pub fn algorithm(&self) -> &Rc<dyn DynAlgorithm> {

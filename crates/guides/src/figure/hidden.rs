@@ -1,6 +1,5 @@
 //! Finds the messages that a figure leaves out.
 
-use orrery_core::internal::with_process_names;
 use orrery_core::model::{ProcessId, Set};
 use orrery_core::sim::EventKind;
 use orrery_core::trace::{MessageRow, Recording};
@@ -21,9 +20,9 @@ pub fn message_kinds(recording: &Recording, name: &str) -> Result<Vec<u16>, Stri
 
 pub fn process(recording: &Recording, name: &str) -> Result<ProcessId, String> {
     let all = || ProcessId::all(recording.plan().processes);
-    with_process_names(recording.process_names(), || {
-        all().find(|process| process.to_string() == name).ok_or_else(|| unknown("process", name, all()))
-    })
+    all()
+        .find(|process| recording.names().of(process).to_string() == name)
+        .ok_or_else(|| unknown("process", name, recording.names().of_each(all())))
 }
 
 /// The messages up to the event `last` that match `KIND`, `replies to KIND`, or `KIND unless to PROCESS`.

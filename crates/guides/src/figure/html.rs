@@ -50,7 +50,10 @@ pub fn figure(writer: &mut Writer<'_>, text: &str, line: usize, number: usize) -
         View::Diagram => {
             let (pictures, states) = diagrams(writer, &block, (line, number));
             let with_state = |(step, state): (&String, &StateTable)| {
-                format!("{step}<span class=\"unseen\">State: {}</span>", escape(&describe(state)))
+                format!(
+                    "{step}<span class=\"unseen\">State: {}</span>",
+                    escape(&describe(state, block.run.recording.names()))
+                )
             };
             let steps: Vec<String> = steps.iter().zip(&states).map(with_state).collect();
             pictures + &story(&steps, &addresses)
@@ -179,9 +182,10 @@ fn describe_diagram(block: &FigureBlock<'_>) -> String {
     let named = &messages[..messages.len().min(MAX_NAMED_MESSAGES)];
     let mut text = "Space-time diagram.".to_owned();
     for wave in named.chunk_by(|one, next| (one.id.from, one.kind) == (next.id.from, next.kind)) {
-        let receivers: Vec<String> = wave.iter().map(|message| message.id.to.to_string()).collect();
+        let receivers: Vec<String> =
+            wave.iter().map(|message| recording.names().of(message.id.to).to_string()).collect();
         let name = message_name(&**recording.algorithm(), wave[0].kind);
-        text += &format!(" {} sends {name} to {}.", wave[0].id.from, receivers.join(", "));
+        text += &format!(" {} sends {name} to {}.", recording.names().of(wave[0].id.from), receivers.join(", "));
     }
     if messages.len() > named.len() { text + " More messages follow." } else { text }
 }
@@ -213,7 +217,12 @@ fn tables(
         if let Some(fault) = legibility::fault(&panel.list) {
             writer.mistakes.add(line, format!("{fault}; choose other columns with \"state\""));
         }
-        let picture = svg::frame(&panel.list, "state", &describe(&panel.table), &svg::shapes(&panel.list));
+        let picture = svg::frame(
+            &panel.list,
+            "state",
+            &describe(&panel.table, block.run.recording.names()),
+            &svg::shapes(&panel.list),
+        );
         items += &format!("<li>{picture}<div>{step}</div></li>");
         writer.pictures.push((format!("figure-{number}-step-{position}"), panel.list.clone()));
     }

@@ -51,12 +51,14 @@ fn describe_network(input: &SceneInput<'_>) -> String {
                     TreeLinkKind::Branch => "is linked to",
                     TreeLinkKind::Lazy | TreeLinkKind::Unused => continue,
                 };
-                text += &format!(" {} {relation} {}.", link.ends.0, link.ends.1);
+                text += &format!(" {} {relation} {}.", input.names().of(link.ends.0), input.names().of(link.ends.1));
             }
         }
         Some(Shape::Ring(ring)) => {
             text.extend(
-                ring.nodes.iter().map(|node| format!(" {} is at {} on the ring.", node.process, node.position)),
+                ring.nodes
+                    .iter()
+                    .map(|node| format!(" {} is at {} on the ring.", input.names().of(node.process), node.position)),
             );
         }
         None => {}

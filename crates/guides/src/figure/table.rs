@@ -1,16 +1,17 @@
 //! The text alternative of a figure's state table.
 
+use orrery_core::model::ProcessNames;
 use orrery_scene::internal::StateTable;
 
 /// The table in words, for a screen reader.
-pub fn describe(table: &StateTable) -> String {
+pub fn describe(table: &StateTable, names: ProcessNames<'_>) -> String {
     let mut sentences = Vec::new();
     for row in &table.rows {
         let in_columns = table.columns.iter().map(|column| column.column.heading).zip(&row.cells);
         let cells = in_columns.chain(row.pairs.iter().map(|(name, cell)| (*name, cell)));
         let cells = cells.map(|(name, cell)| (name, cell.content.to_string())).filter(|(_, value)| !value.is_empty());
         let values: String = cells.map(|(name, value)| format!("; {name}: {value}")).collect();
-        sentences.push(format!("{}, {}{values}.", row.process, row.role));
+        sentences.push(format!("{}, {}{values}.", names.of(row.process), row.role));
     }
     sentences.join(" ")
 }

@@ -2,7 +2,6 @@
 
 use orrery_atlas::internal::{Listing, program_of};
 use orrery_core::internal::{Beside, MeasuredRun, PlaygroundSection, ProgramScenario, typical_delay};
-use orrery_core::model::name_processes;
 use orrery_core::trace::Recording;
 use orrery_scene::internal::{
     ChartChoices, ColumnChoice, Landmarks, LiveClock, Outline, RunOptions, Screen, Split, TimeCharts, network_view,
@@ -46,7 +45,6 @@ impl Moment {
 
     /// A scenario at its last landmark, or at the end of this recording if it has none.
     pub fn of_scenario(scenario: &ProgramScenario, recording: Recording) -> Moment {
-        name_processes(recording.process_names());
         let events = scenario.landmarks.iter().map(|landmark| landmark.event);
         let landmarks: Vec<u32> = events.filter(|event| *event <= recording.last()).collect();
         let event = landmarks.iter().copied().max().unwrap_or(recording.last());

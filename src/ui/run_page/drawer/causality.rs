@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use super::{event_list, result_row};
+use crate::model::{ProcessId, ProcessNames};
 use crate::recorded::LogicalClock;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::scene::input::timestamps::TimestampKind;
@@ -32,7 +33,7 @@ pub fn causality(shown: &Shown, dispatch: &Callback<Input>) -> Html {
             { segments("Timestamps", TimestampKind::ALL.map(stamp).into(), dispatch) }
             { two_events(shown, &view, dispatch) }
             // A cut and the global states need the whole run.
-            if shown.lens.process.is_none() { { cut(view.cut.as_ref(), dispatch) } }
+            if shown.lens.process.is_none() { { cut(view.cut.as_ref(), dispatch, shown.names()) } }
             <div class="tool-rows">
                 <Disclosure class="tool-fold" summary={html! { format!("Causes and timestamps of step {}", view.event) }}>
                     <table class="state"><tbody>
@@ -89,7 +90,7 @@ fn picked_event(shown: &Shown, letter: &'static str, event: u32) -> Html {
     }
 }
 
-fn cut(cut: Option<&CutView>, dispatch: &Callback<Input>) -> Html {
+fn cut(cut: Option<&CutView>, dispatch: &Callback<Input>, names: ProcessNames<'_>) -> Html {
     let button =
         |name: String, message: CausalityMessage| text_button(dispatch, message.into(), "boxed", html! { name });
     let toggle = if cut.is_some() { CausalityMessage::NoCut } else { CausalityMessage::CutHere };
@@ -104,8 +105,8 @@ fn cut(cut: Option<&CutView>, dispatch: &Callback<Input>) -> Html {
                         { button("Include the send".to_owned(), CausalityMessage::Widen) }
                         { button("Exclude the receive".to_owned(), CausalityMessage::Narrow) }
                     }
-                    { button(format!("Earlier at {}", cut.handled), CausalityMessage::Handle(-1)) }
-                    { button(format!("Later at {}", cut.handled), CausalityMessage::Handle(1)) }
+                    { button(format!("Earlier at {}", names.of(cut.handled)), CausalityMessage::Handle(-1)) }
+                    { button(format!("Later at {}", names.of(cut.handled)), CausalityMessage::Handle(1)) }
                 </div>
                 <p class="hint">{ format!("Events inside the cut, per process: {}", cut.frontier) }</p>
                 { event_list("The message", &cut.torn, dispatch) }
@@ -118,9 +119,9 @@ fn cut(cut: Option<&CutView>, dispatch: &Callback<Input>) -> Html {
 /// The choice of a process whose view is shown, and what that process knows of the others.
 fn one_process(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let (count, chosen) = (shown.recording().plan().processes, shown.lens.process);
-    let picker = if process_list::is_needed(count, MAX_LISTED_PROCESSES) {
+    let picker = if process_list::is_needed(count, MAX_LISTED_PROCESSES, shown.names()) {
         let choose = dispatch.reform(|process| LensMessage::SeeAs(process).into());
-        html! { <ProcessList class="lens" name="See as" none="All" run={shown.run.opened} {count} {chosen} {choose} /> }
+        html! { <ProcessList class="lens" name="See as" none="All" names={shown.names().of_each(ProcessId::all(count))} {chosen} {choose} /> }
     } else {
         let options = lenses(shown).options.into_iter();
         segments("See as", options.map(|option| (option.name, option.chosen, option.message)).collect(), dispatch)

@@ -24,7 +24,7 @@ use crate::ui::widgets::icon::{coloured_icon, icon};
 pub fn check(session: &Session, dispatch: &Callback<Input>) -> Html {
     let shown = session.visible();
     if let Some(process) = shown.lens.process {
-        return html! { <p>{ format!("{process} can't tell on its own whether the properties hold.") }</p> };
+        return html! { <p>{ format!("{} can't tell on its own whether the properties hold.", session.names().of(process)) }</p> };
     }
     if let Some(view) = findings_view(shown.recording()) {
         return findings(shown, &view, dispatch);

@@ -21,7 +21,8 @@ pub fn code(shown: &Shown, dispatch: &Callback<Input>) -> Html {
         return html! { <p>{ "This run comes from a drawing or a log, so it has no code." }</p> };
     }
     let process = shown.recording().row(event_for_code(shown)).and_then(|row| row.at_process());
-    let title = process.map_or("What each process does".to_owned(), |process| format!("What {process} just did"));
+    let title = process
+        .map_or("What each process does".to_owned(), |process| format!("What {} just did", shown.names().of(process)));
     let views = vec![
         ("Pseudocode".to_owned(), !looks.source, ViewMessage::ToggleCode.into()),
         ("Source".to_owned(), looks.source, ViewMessage::ToggleSource.into()),

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::model::ProcessNames;
 use crate::session::analysis::compare::comparison;
 use crate::session::{BranchView, CompareMessage, CompareView, Input, Shown};
 use crate::trace::MAX_COMPARED_EVENTS;
@@ -31,12 +32,12 @@ pub fn comparison_section(shown: &Shown, forks: &[BranchView], dispatch: &Callba
                     <option value={index.to_string()} selected={other == Some(index)}>{ fork.name.clone() }</option>
                 }
             </select>
-            if let Some(view) = &view { { findings(view, dispatch) } }
+            if let Some(view) = &view { { findings(view, dispatch, shown.names()) } }
         </section>
     }
 }
 
-fn findings(view: &CompareView, dispatch: &Callback<Input>) -> Html {
+fn findings(view: &CompareView, dispatch: &Callback<Input>, names: ProcessNames<'_>) -> Html {
     let layout =
         |name: &str, is_overlaid| (name.to_owned(), view.overlaid == is_overlaid, CompareMessage::Overlay.into());
     html! {
@@ -45,7 +46,7 @@ fn findings(view: &CompareView, dispatch: &Callback<Input>) -> Html {
             <p class="hint">{ "Run 1 is this fork, and run 2 is the other one." }</p>
             <p class="verdict-box">{ view.divergence.clone() }</p>
             if view.cut { <p class="hint">{ format!("Only the first {MAX_COMPARED_EVENTS} events after the runs diverge are compared.") }</p> }
-            { differences_table(view) }
+            { differences_table(view, names) }
             <h3>{ "Which processes can tell the two runs apart?" }</h3>
             <ul class="plain twins">for row in view.knowledge().iter() { <li>{ with_plain_names(&row.sentence) }</li> }</ul>
             <button type="button" class="tool-row" aria-expanded={view.explained.is_some().to_string()} onclick={on_click_send(dispatch, CompareMessage::Explain)}>
@@ -59,7 +60,7 @@ fn findings(view: &CompareView, dispatch: &Callback<Input>) -> Html {
 }
 
 /// Table of the variables that differ.
-fn differences_table(view: &CompareView) -> Html {
+fn differences_table(view: &CompareView, names: ProcessNames<'_>) -> Html {
     if view.differences.is_empty() {
         return html! { <p class="hint">{ "At this step, every variable has the same value in both runs." }</p> };
     }
@@ -69,7 +70,7 @@ fn differences_table(view: &CompareView) -> Html {
             <thead><tr><th scope="col">{ "variable" }</th><th scope="col">{ "this fork" }</th><th scope="col">{ "the other" }</th></tr></thead>
             <tbody>
                 for row in view.differences.iter() {
-                    <tr translate="no"><th scope="row"><b>{ row.process.to_string() }</b>{ " " }{ row.variable.clone() }</th><td>{ row.values[0].clone() }</td><td>{ row.values[1].clone() }</td></tr>
+                    <tr translate="no"><th scope="row"><b>{ names.of(row.process).to_string() }</b>{ " " }{ row.variable.clone() }</th><td>{ row.values[0].clone() }</td><td>{ row.values[1].clone() }</td></tr>
                 }
             </tbody>
             if view.more > 0 { <tfoot><tr><td colspan="3">{ format!("…and {} more", view.more) }</td></tr></tfoot> }

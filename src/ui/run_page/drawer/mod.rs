@@ -104,7 +104,7 @@ pub fn hidden_notice(shown: &Shown, panel: Panel, dispatch: &Callback<Input>) ->
     };
     Some(html! {
         <>
-            <p>{ format!("This tool describes the whole run, but you're in {process}'s view.") }</p>
+            <p>{ format!("This tool describes the whole run, but you're in {}'s view.", shown.names().of(process)) }</p>
             <button type="button" class="boxed" onclick={on_click_send(dispatch, LensMessage::SeeAs(None))}>{ "See everything" }</button>
         </>
     })

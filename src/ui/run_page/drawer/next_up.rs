@@ -42,7 +42,7 @@ pub fn next_up(shown: &Shown, dispatch: &Callback<Input>) -> Html {
         <section class="tray" aria-label="Choose what happens next">
             <div class="sub"><h3>{ "Choose what happens next" }</h3></div>
             if let Some(process) = shown.lens.process {
-                <p class="hint">{ format!("A message may arrive, but {process} can't know which one or when.") }</p>
+                <p class="hint">{ format!("A message may arrive, but {} can't know which one or when.", shown.names().of(process)) }</p>
             } else if is_empty {
                 <p class="hint">
                     if shown.recording().plan().recorded.is_some() {

@@ -108,7 +108,7 @@ fn new_entry_form(shown: &Shown, dispatch: &Callback<Input>) -> Html {
                 <select id={PROCESS_FIELD_ID}>
                     <option value="" selected=true>{ "any" }</option>
                     for process in ProcessId::all(shown.recording().plan().processes) {
-                        <option value={process.0.to_string()}>{ process.to_string() }</option>
+                        <option value={process.0.to_string()}>{ shown.names().of(process).to_string() }</option>
                     }
                 </select>
             </label>

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::schedule;
 use crate::catalog;
-use crate::model::{ProcessId, Variant};
+use crate::model::{ProcessId, ProcessNames, Variant};
 use crate::scene::input::scene_input::Selection;
 use crate::session::control::Setting;
 use crate::session::setup::algorithm::{consequence, parameters, process_count, rules, seed};
@@ -127,12 +127,12 @@ fn link_settings(shown: &Shown, dispatch: &Callback<Input>) -> Html {
             if let Some(rows) = link_table(shown) {
                 <p class="hint">{ "Choose a link. Rows are senders, and columns are receivers. × means no link, ∿ means that the link flaps, and ≠ means that it has different settings." }</p>
                 <table class="link-table">
-                    <thead><tr><td></td>for from in ProcessId::all(rows.len() as u16) { <th scope="col">{ from.to_string() }</th> }</tr></thead>
+                    <thead><tr><td></td>for from in ProcessId::all(rows.len() as u16) { <th scope="col">{ shown.names().of(from).to_string() }</th> }</tr></thead>
                     <tbody>
                         for row in rows.iter() {
                             <tr>
-                                <th scope="row">{ row[0].link.0.to_string() }</th>
-                                for cell in row.iter() { <td>{ link_cell(cell, dispatch) }</td> }
+                                <th scope="row">{ shown.names().of(row[0].link.0).to_string() }</th>
+                                for cell in row.iter() { <td>{ link_cell(cell, dispatch, shown.names()) }</td> }
                             </tr>
                         }
                     </tbody>
@@ -146,12 +146,12 @@ fn link_settings(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     }
 }
 
-fn link_cell(cell: &LinkCellView, dispatch: &Callback<Input>) -> Html {
+fn link_cell(cell: &LinkCellView, dispatch: &Callback<Input>, names: ProcessNames<'_>) -> Html {
     let LinkCellView { link: (from, to), sign, meaning, selected } = *cell;
     if from == to {
         return html! {};
     }
-    let name = format!("{from} to {to}: {meaning}");
+    let name = format!("{} to {}: {meaning}", names.of(from), names.of(to));
     html! {
         <button type="button" title={name.clone()} aria-label={name} aria-pressed={selected.to_string()}
             onclick={on_click_send(dispatch, SelectionMessage::Select(Selection::Link(from, to)))}>{ sign }</button>

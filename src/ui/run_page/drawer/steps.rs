@@ -127,9 +127,10 @@ fn step_details(shown: &Shown) -> Html {
 fn search_field(shown: &Shown, filter: &EventFilter, dispatch: &Callback<Input>) -> Html {
     let (input_dispatch, key_dispatch, count) =
         (dispatch.clone(), dispatch.clone(), shown.recording().plan().processes);
+    let names = shown.names().of_each(ProcessId::all(count));
     let oninput = Callback::from(move |event: InputEvent| {
         let text = browser::field_text(&event);
-        let named = |word: &str| ProcessId::all(count).find(|process| process.to_string() == word);
+        let named = |word: &str| ProcessId::all(count).find(|process| names[process.index()] == word);
         input_dispatch.emit(EventFilterMessage::Process(text.split_whitespace().find_map(named)).into());
         input_dispatch.emit(EventFilterMessage::Text(text).into());
     });

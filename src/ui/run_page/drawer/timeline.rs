@@ -140,7 +140,7 @@ fn cut_handles(shown: &Shown, dispatch: &Callback<Input>) -> Html {
         let id = cut_handle_id(u32::from(process.0));
         html! {
             <input key={id.clone()} id={id.clone()} class="handle of-tool" type="range" min="1" max={most.to_string()} value={inside.to_string()}
-                aria-label={format!("The cut at process {process}")} aria-valuetext={position} {oninput} />
+                aria-label={format!("The cut at process {}", shown.names().of(process))} aria-valuetext={position} {oninput} />
         }
     };
     lanes.into_iter().map(slider).collect()

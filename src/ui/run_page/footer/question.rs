@@ -122,7 +122,7 @@ fn lens_button(shown: &Shown, question: &QuestionView, dispatch: &Callback<Input
     html! {
         <button type="button" class="wide" aria-pressed={lens_process.is_some().to_string()} onclick={on_toggle}>
             { icon(GlyphKind::IconEye) }
-            <span><span class="only-wide">{ "Show only what " }</span><span class="only-narrow">{ "What " }</span><b>{ process.to_string() }</b>{ " knows" }</span>
+            <span><span class="only-wide">{ "Show only what " }</span><span class="only-narrow">{ "What " }</span><b>{ shown.names().of(process).to_string() }</b>{ " knows" }</span>
         </button>
     }
 }

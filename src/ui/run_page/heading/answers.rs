@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::with_names;
-use crate::model::ProcessId;
+use crate::model::{ProcessId, ProcessNames};
 use crate::question::{AnswerTarget, GivenAnswer};
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::draw::glyph::GlyphKind;
@@ -117,7 +117,7 @@ fn cut_answer(cut: &DrawnCut, question: &QuestionView, dispatch: &Callback<Input
 }
 
 /// A slider on each lane, with which the keyboard moves the cut.
-pub fn cut_handles(question: &QuestionView, dispatch: &Callback<Input>) -> Html {
+pub fn cut_handles(question: &QuestionView, dispatch: &Callback<Input>, names: ProcessNames<'_>) -> Html {
     let Some(cut) = question.cut.as_ref().filter(|_| question.phase == Phase::Open) else { return html! {} };
     let handle = |index: usize| {
         let process = ProcessId(index as u16);
@@ -135,7 +135,7 @@ pub fn cut_handles(question: &QuestionView, dispatch: &Callback<Input>) -> Html 
         html! {
             <input key={cut_handle_id(index as u32)} id={cut_handle_id(index as u32)} class="handle" type="range" min="1"
                 max={cut.most.get(index).copied().unwrap_or(1).to_string()} value={cut.lanes[index].to_string()}
-                aria-label={format!("The cut at process {process}")} aria-valuetext={position_text} oninput={on_move} />
+                aria-label={format!("The cut at process {}", names.of(process))} aria-valuetext={position_text} oninput={on_move} />
         }
     };
     (0..cut.lanes.len()).map(handle).collect()

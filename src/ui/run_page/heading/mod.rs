@@ -49,7 +49,7 @@ pub fn heading_under(title: Html, shown: &Shown, heading: &Heading, dispatch: &C
 
     // A playground marks the process that its sentence is about, and dims a headline that is no longer news.
     let live = shown.live.as_ref().filter(|_| shown.is_live());
-    let told_name = live.and_then(|live| Some(live.told.as_ref()?.process?.to_string()));
+    let told_name = live.and_then(|live| Some(shown.names().of(live.told.as_ref()?.process?).to_string()));
     let is_resting = live.is_some_and(|live| match &live.told {
         Some(told) => told.is_past_remark(shown.playback.event),
         None => live.countdown.is_none() && live.holds.left == 0,
@@ -105,7 +105,7 @@ pub fn with_plain_names(text: &str) -> Html {
 
 pub fn process_names(shown: &Shown) -> Rc<[String]> {
     let processes = ProcessId::all(shown.recording().plan().processes.min(MAX_MARKED_NAMES));
-    processes.map(|process| process.to_string()).collect()
+    processes.map(|process| shown.names().of(process).to_string()).collect()
 }
 
 /// A text with the names of processes in bold, and with terms that show their definitions when they have the focus.

@@ -8,6 +8,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
+use crate::model::ProcessNames;
 use crate::session::combined::popover::input_of;
 use crate::session::{Input, MenuChoice, RequestValue, SelectionMessage, Session};
 use crate::ui::browser::browser;
@@ -40,7 +41,7 @@ pub fn fields(session: &Session, choice: &MenuChoice, value: &RequestValue, disp
         match section.requests.names_of(&argument) {
             Some(values) if values.is_text => request.text(id, session),
             None if argument.first_process.is_none() && argument.value_names.is_empty() => request.number(id, argument),
-            _ => request.list(id, argument, &section.requests),
+            _ => request.list(id, argument, &section.requests, session.names()),
         }
     };
     arguments_of(&**session.recording().algorithm(), value.offer).into_iter().enumerate().map(field).collect()
@@ -57,14 +58,14 @@ impl RequestFields<'_> {
         }
     }
 
-    fn list(&self, id: String, argument: Argument, labels: &RequestLabels) -> Html {
+    fn list(&self, id: String, argument: Argument, labels: &RequestLabels, names: ProcessNames<'_>) -> Html {
         let current = argument.value_in(self.value.current);
         let edit = self.set_value(argument.clone());
         html! {
             <select {id} class="field" aria-label={argument.name.clone()} aria-description={self.refusal.clone()} data-now={current.to_string()}
                 oninput={edit.reform(Event::from)} onfocus={edit.reform(Event::from)}>
                 for each in argument.min..=argument.max {
-                    <option value={each.to_string()} selected={each == current}>{ labels.value_text(&argument, each) }</option>
+                    <option value={each.to_string()} selected={each == current}>{ labels.value_text(&argument, each, names) }</option>
                 }
             </select>
         }

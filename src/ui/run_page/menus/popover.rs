@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::fields::fields;
 use super::on_choose_input;
-use crate::model::ProcessId;
+use crate::model::{ProcessId, ProcessNames};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::input::scene_input::Selection;
 use crate::scene::words::sentence::{capital, with_full_stop};
@@ -63,7 +63,7 @@ pub fn popover(session: &Session, dispatch: &Callback<Input>) -> Html {
                         <button type="button" class="boxed" aria-pressed={is_pinned.to_string()}
                             onclick={dispatch.reform(move |_| Input::Pin(PinMessage::Lane(process)))}>{ "Pin lane" }</button>
                     }
-                    if !view.links.is_empty() { { link_buttons(&view.links, dispatch) } }
+                    if !view.links.is_empty() { { link_buttons(&view.links, dispatch, session.names()) } }
                     // As separate children, a new note would shift the others, and a field would lose the focus.
                     { notes.map(|note| html! { <p>{ with_names(session, &note) }</p> }).collect::<Html>() }
                 </div>
@@ -80,14 +80,14 @@ pub fn popover(session: &Session, dispatch: &Callback<Input>) -> Html {
 }
 
 /// The buttons that open the menus of these links, which is how the keyboard reaches a link.
-fn link_buttons(links: &[(ProcessId, ProcessId)], dispatch: &Callback<Input>) -> Html {
+fn link_buttons(links: &[(ProcessId, ProcessId)], dispatch: &Callback<Input>, names: ProcessNames<'_>) -> Html {
     let button = |&(from, to): &(ProcessId, ProcessId)| {
         let onclick = dispatch.reform(move |_| {
             // This button is about to disappear.
             browser::focus(POPOVER_ID);
             SelectionMessage::Select(Selection::Link(from, to)).into()
         });
-        html! { <button type="button" aria-label={format!("Link {from}–{to}")} {onclick}>{ format!("{from}–{to}") }</button> }
+        html! { <button type="button" aria-label={format!("Link {}–{}", names.of(from), names.of(to))} {onclick}>{ format!("{}–{}", names.of(from), names.of(to)) }</button> }
     };
     html! { <div class="popover-links">{ if links.len() == 1 { "Link" } else { "Links" } }{ for links.iter().map(button) }</div> }
 }

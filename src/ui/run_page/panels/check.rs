@@ -102,7 +102,7 @@ pub fn panel(session: &Session, dispatch: &Callback<Input>) -> Html {
                         on_change(dispatch, |value| CheckMessage::Symmetry(value == "once")), vec![
                             ("each".to_owned(), "count every state separately".to_owned()),
                             ("once".to_owned(), format!("merge states that differ only by renaming {}",
-                                symmetry.map_or("processes".to_owned(), |symmetry| symmetry.names().join(", ")))),
+                                symmetry.map_or("processes".to_owned(), |symmetry| symmetry.members(session.names()).join(", ")))),
                         ]) }
                 }
                 <FieldLabel>{ "Maximum states" }

@@ -5,6 +5,7 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use crate::document::{Density, MAX_NAME, MAX_NOTE_CHARS, MAX_TITLE};
+use crate::model::ProcessNames;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::session::questions::draft::{claim_hint, draft_view};
 use crate::session::questions::exercise::{self, own_note};
@@ -94,7 +95,7 @@ fn question_form(shown: &Shown, draft: &DraftView, dispatch: &Callback<Input>) -
             if draft.answers.len() < MAX_DRAFT_ANSWERS {
                 { text_button(dispatch, ExerciseMessage::AddAnswer.into(), "boxed", html! { "Add an answer" }) }
             }
-            { ending_field(draft, dispatch) }
+            { ending_field(draft, dispatch, shown.names()) }
             { text_field("Explanation to show afterward (optional)", &draft.draft.consequence, on_edit(DraftField::Consequence), MAX_SENTENCE_CHARS) }
             if let Some(missing) = &draft.missing { <p class="hint" role="status">{ missing.clone() }</p> }
             <div class="verbs">
@@ -117,7 +118,7 @@ fn answer_form(
     html! {
         <div class={classes!("answer-form", answer.is_right.then_some("is-right"))} role="group" aria-label={format!("Answer {number}")}>
             { text_field(&format!("Answer {number}"), &answer.draft.text, on_edit(DraftField::Answer(answer_index)), MAX_NAME) }
-            { condition_fields(draft, answer_index, answer, dispatch) }
+            { condition_fields(draft, answer_index, answer, dispatch, shown.names()) }
             if matches!(answer.draft.claim, Claim::Says(_)) {
                 <TextField label="this word" value={answer.draft.word.clone()} on_text={on_edit(DraftField::Word(answer_index))} limit={MAX_NAME}
                     list={SUGGESTIONS_ID} placeholder={draft.words.first().map(|word| AttrValue::from(format!("for example: {word}")))} />
@@ -134,8 +135,14 @@ fn answer_form(
 }
 
 /// The choice of a condition in two steps: first its kind, and then, if there are several of that kind, which one.
-fn condition_fields(draft: &DraftView, answer_index: u8, answer: &AnswerDraftView, dispatch: &Callback<Input>) -> Html {
-    let kinds = draft.condition_kinds();
+fn condition_fields(
+    draft: &DraftView,
+    answer_index: u8,
+    answer: &AnswerDraftView,
+    dispatch: &Callback<Input>,
+    names: ProcessNames<'_>,
+) -> Html {
+    let kinds = draft.condition_kinds(names);
     let select = |label: &'static str, options: Vec<(usize, String)>| {
         let onchange = on_change(dispatch, move |value| ExerciseMessage::Write(DraftField::Claim(answer_index), value));
         html! {
@@ -163,7 +170,7 @@ fn condition_fields(draft: &DraftView, answer_index: u8, answer: &AnswerDraftVie
 }
 
 /// The field for the step up to which the run plays after the answer.
-fn ending_field(draft: &DraftView, dispatch: &Callback<Input>) -> Html {
+fn ending_field(draft: &DraftView, dispatch: &Callback<Input>, names: ProcessNames<'_>) -> Html {
     let draft = &draft.draft;
     let ending = draft.ending.as_ref().ok();
     html! {
@@ -172,7 +179,7 @@ fn ending_field(draft: &DraftView, dispatch: &Callback<Input>) -> Html {
                 list={STEPS_ID} placeholder={ending.map(|ending| AttrValue::from(format!("{} (automatic)", ending.step)))} />
             <datalist id={STEPS_ID}>
                 for report in draft.outlook.reports.iter() {
-                    <option value={report.event.to_string()} label={format!("{} {}", report.process, report.sentence)} />
+                    <option value={report.event.to_string()} label={format!("{} {}", names.of(report.process), report.sentence)} />
                 }
             </datalist>
             <p class="hint">{ match &draft.ending {

@@ -17,7 +17,7 @@ const MIN_HIT_RADIUS: f32 = 12.0;
 /// The lattice, and what can be said of it.
 pub fn panel(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let view = shown.states();
-    let picture = lattice(&shown.recording().causal_order(), &view.lattice, &view.path, &view.broken);
+    let picture = lattice(&shown.recording().causal_order(), &view.lattice, &view.path, &view.broken, shown.names());
     html! {
         <>
             for sentence in view.sentences.iter() { <p>{ sentence.clone() }</p> }

@@ -3,18 +3,19 @@
 use orrery_scene::internal::{StateTable, TableCell, TableColumn, TableRow};
 use yew::prelude::*;
 
+use crate::model::ProcessNames;
 use crate::session::Input;
 use crate::ui::widgets::cached::cached;
 
-pub fn hidden_table(table: &StateTable) -> Html {
+pub fn hidden_table(table: &StateTable, names: ProcessNames<'_>) -> Html {
     // A step changes only one or two rows.
     let dispatch = Callback::noop();
-    let row = |row: &TableRow| cached((row.clone(), table.columns.len()), &dispatch, table_row);
-    // A row refers to processes by number, so all rows are drawn again when a name changes.
-    let names: String = table.rows.iter().map(|row| row.process.to_string()).collect();
+    let row = |row: &TableRow| {
+        cached((row.clone(), names.of(row.process).to_string(), table.columns.len()), &dispatch, table_row)
+    };
     html! {
         <div class="unseen">
-            <table key={names} aria-label="State of the processes">
+            <table aria-label="State of the processes">
                 { cached(table.columns.clone(), &dispatch, |columns, _| headings(columns)) }
                 <tbody>{ for table.rows.iter().map(row) }</tbody>
             </table>
@@ -30,11 +31,11 @@ fn headings(columns: &[TableColumn]) -> Html {
     html! { <thead><tr><th scope="col">{ "Process" }</th><th scope="col">{ "Role" }</th>{ for columns.iter().map(heading) }</tr></thead> }
 }
 
-fn table_row((row, column_count): &(TableRow, usize), _: &Callback<Input>) -> Html {
+fn table_row((row, name, column_count): &(TableRow, String, usize), _: &Callback<Input>) -> Html {
     let pairs: Vec<String> = row.pairs.iter().map(|(name, cell)| format!("{name} {}", cell_text(cell))).collect();
     html! {
         <tr>
-            <th scope="row">{ row.process.to_string() }</th>
+            <th scope="row">{ name.clone() }</th>
             <td>{ join(&[&row.role, &row.role_note]) }</td>
             if pairs.is_empty() {
                 { for row.cells.iter().map(|cell| html! { <td>{ cell_text(cell) }</td> }) }

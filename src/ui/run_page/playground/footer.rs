@@ -93,7 +93,7 @@ pub(super) fn press(pressed: PlayButton, dispatch: &Callback<Input>) -> Callback
 pub fn fault_button(shown: &Shown, pressed: PlayButton, dispatch: &Callback<Input>) -> Html {
     let Some(choice) = button(shown, pressed) else { return html! {} };
     // The style sheet makes room for the longest label, so that the buttons stay where they are.
-    let names = ProcessId::all(shown.recording().plan().processes).map(|process| process.to_string());
+    let names = ProcessId::all(shown.recording().plan().processes).map(|process| shown.names().of(process).to_string());
     let verb = if pressed == PlayButton::CrashOrRestart { "Restart" } else { "Partition" };
     let longest = names.max_by_key(String::len).unwrap_or_default();
     let widest = format!("{verb}\n{longest}");

@@ -66,7 +66,7 @@ fn requests(shown: &Shown, dispatch: &Callback<Input>) -> Html {
         Some(html! {
             <li key={format!("{} {offer}", process.0)}>
                 <button type="button" disabled={choice.refusal.is_some()} title={choice.refusal.clone()} onclick={on_click_send(dispatch, choice.message)}>
-                    { sized_icon(choice.icon, 16, "") }<span>{ with_names(shown, &format!("{} at {process}", choice.name)) }</span>
+                    { sized_icon(choice.icon, 16, "") }<span>{ with_names(shown, &format!("{} at {}", choice.name, shown.names().of(process))) }</span>
                 </button>
                 if choice.request_value.is_some() { { edit_button(process, offer, &choice.name, dispatch) } }
             </li>

@@ -13,8 +13,6 @@ use crate::command::outcome::print_stderr;
 use crate::command::plain_check::{write_explored, write_list, write_unsent};
 use crate::document::Document;
 use crate::lesson::small_budgets::SmallBudgets;
-use crate::model::name_processes;
-use crate::program_run::algorithm_of;
 
 pub struct Report<'a> {
     pub assignment: &'a Assignment,
@@ -26,10 +24,9 @@ pub struct Report<'a> {
 }
 
 impl Report<'_> {
-    /// The run that fails and the event after which it begins. From here on, processes go by their names in that run.
+    /// The run that fails and the event after which it begins.
     fn open_run(&self) -> Option<(&Document, u32)> {
         let run = self.failure?.run.as_ref()?;
-        name_processes(algorithm_of(&run.plan).process_names().unwrap_or_default());
         Some((self.document?, run.start_event))
     }
 

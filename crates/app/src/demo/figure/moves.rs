@@ -1,6 +1,5 @@
 //! The moves that a reader can make in a figure: crashing or restarting a process, and dropping a message.
 
-use orrery_core::internal::with_process_names;
 use orrery_scene::internal::message_name;
 use serde::{Deserialize, Serialize};
 
@@ -107,19 +106,19 @@ impl LiveFigure {
 
     fn label(&self, choice: Move) -> Option<String> {
         let run = self.shown_run();
-        with_process_names(run.process_names(), || match choice {
-            Move::Crash(process) => Some(format!("Crash {}", ProcessId(process))),
-            Move::Restart(process) => Some(format!("Restart {}", ProcessId(process))),
+        match choice {
+            Move::Crash(process) => Some(format!("Crash {}", self.session.names().of(ProcessId(process)))),
+            Move::Restart(process) => Some(format!("Restart {}", self.session.names().of(ProcessId(process)))),
             Move::Drop(serial) => {
                 let row = self.droppable(serial)?;
                 Some(format!(
                     "Drop {} from {} to {}",
                     message_name(&**run.algorithm(), row.kind),
-                    row.id.from,
-                    row.id.to
+                    self.session.names().of(row.id.from),
+                    self.session.names().of(row.id.to)
                 ))
             }
-        })
+        }
     }
 
     /// Makes a move and plays on. A message that isn't in flight now is dropped at the moment when it was sent.

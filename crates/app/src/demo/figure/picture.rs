@@ -1,6 +1,5 @@
 //! Draws a live figure in the place of its still picture, and at the same size.
 
-use orrery_core::internal::with_process_names;
 use orrery_scene::internal::{
     Figure, RunOptions, Screen, message_name, network_view, run_view, state_figure, state_panel,
 };
@@ -36,11 +35,10 @@ impl LiveFigure {
             self.played_outline.cover(self.session.recording(), event, event);
         }
 
-        let names = self.written.process_names();
-        let mut list = with_process_names(names, || match self.spec.view {
+        let mut list = match self.spec.view {
             FigureView::Diagram => self.draw_diagram(screen),
             _ => self.draw_moment(screen),
-        });
+        };
         self.highlight(&mut list);
         self.drawn = list;
         &self.drawn
@@ -121,9 +119,7 @@ impl LiveFigure {
         }
         let run = self.shown_run();
         let name_of = |target: HitTarget| match target {
-            HitTarget::Process(process) => {
-                Some(with_process_names(run.process_names(), || ProcessId(process).to_string()))
-            }
+            HitTarget::Process(process) => Some(self.session.names().of(ProcessId(process)).to_string()),
             HitTarget::Message(serial) => Some(message_name(&**run.algorithm(), run.message(serial)?.kind).to_owned()),
             _ => None,
         };

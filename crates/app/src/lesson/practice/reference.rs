@@ -4,7 +4,6 @@ use std::cell::RefCell;
 use std::fmt;
 use std::rc::Rc;
 
-use orrery_core::internal::with_process_names;
 use thiserror::Error;
 
 use super::{Conventions, Dice, KINDS, Problem, ProblemKind, list};
@@ -89,8 +88,7 @@ impl ProblemRef {
             seed => generator.first_accepted(Dice::new(self.kind.id, seed), self.conventions),
         };
         let worked = || (generator.worked)(self.conventions).map(Problem::without_harmless_misconceptions);
-        // The open run may have names of its own for the processes.
-        let problem = with_process_names(Rc::default(), || drawn().or_else(worked));
+        let problem = drawn().or_else(worked);
         let problem = Rc::new(problem.expect("the worked instance is fixed, and a test builds it"));
         RECENT.with_borrow_mut(|recent| {
             recent.insert(0, (name, problem.clone()));

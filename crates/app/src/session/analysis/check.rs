@@ -9,7 +9,7 @@ use super::plain_check::{RunningPlainCheck, subject_of, with_fork_script};
 use crate::catalog;
 use crate::check::{
     BUDGET_NAMES, Budget, CheckRequest, Counterexample, PropertyResult, ReplayStep, SchedulingMode, SearchCoverage,
-    StagedCheck, StopReason, Symmetry, SymmetryError,
+    StagedCheck, StopReason, SymmetryError,
 };
 use crate::document::{self, Document};
 use crate::faults::When;
@@ -213,7 +213,7 @@ impl NarrowSearch {
             over,
             free: query.pace == SchedulingMode::Free,
             budget: query.budget.write(),
-            alike: query.symmetry.as_ref().map_or(Vec::new(), Symmetry::names),
+            alike: query.symmetry.as_ref().map_or(Vec::new(), |symmetry| symmetry.members(self.world.names())),
             limit: limit_name(stop),
             answers,
             plain: None,

@@ -6,7 +6,7 @@
 use orrery_core::internal::{RETRY, operands};
 
 use crate::history::{Datum, History, HistoryBuilder, OperationKind, OperationOutcome};
-use crate::model::{Map, ProcessId};
+use crate::model::{Map, ProcessId, ProcessNames};
 use crate::sim::{Action, ClientResponse, DynAlgorithm, Effect, EventKind, Step, flags};
 use crate::trace::Recording;
 
@@ -71,12 +71,18 @@ struct HistoryCollector {
 
 impl HistoryCollector {
     /// Records a call by an idle client of the process. Adds a client if none is idle.
-    fn record_call(&mut self, process: ProcessId, (function, key, argument): ClientCall, event: u32) {
+    fn record_call(
+        &mut self,
+        process: ProcessId,
+        (function, key, argument): ClientCall,
+        event: u32,
+        names: ProcessNames<'_>,
+    ) {
         let clients = self.clients_at.get_or_insert_with(process, Vec::new);
         let idle_index = clients.iter().position(|client| client.awaited == AwaitedAnswer::Idle).unwrap_or_else(|| {
             let name = match clients.len() {
-                0 => process.to_string(),
-                others => format!("{process}, {}", others + 1),
+                0 => names.of(process).to_string(),
+                others => format!("{}, {}", names.of(process), others + 1),
             };
             clients.push(Client { name, index: self.client_count, awaited: AwaitedAnswer::Idle });
             self.client_count += 1;
@@ -182,7 +188,7 @@ pub(in crate::session) fn client_history(recording: &Recording) -> ClientHistory
             && let Some(call) = client_call(&**algorithm, *offer, *argument)
             && !replay.as_ref().is_some_and(|replay| is_retry(&**algorithm, &replay.step))
         {
-            collector.record_call(row.process, call, event);
+            collector.record_call(row.process, call, event, recording.names());
         }
         if let Some(replay) = replay {
             replayed_count += 1;
@@ -199,7 +205,7 @@ pub(in crate::session) fn client_history(recording: &Recording) -> ClientHistory
                         collector.record_answer(row.process, operation, result, event);
                     }
                     Some(ClientResponse::Does(function)) => {
-                        collector.record_call(row.process, (function, None, Datum::Nil), event);
+                        collector.record_call(row.process, (function, None, Datum::Nil), event, recording.names());
                         collector.record_answer(row.process, None, None, event);
                     }
                     None => {}

@@ -116,12 +116,15 @@ fn differences(
         push_if_different("role".to_owned(), worlds.each_ref().map(|world| sentence::condition(world, process)));
         for variable in &one {
             let counterpart = other.iter().find(|it| (it.name, it.layer) == (variable.name, variable.layer));
-            let counterpart = counterpart.map_or("–".to_owned(), |it| abridged_text(&it.value));
-            push_if_different(variable.name.to_owned(), [abridged_text(&variable.value), counterpart]);
+            let counterpart = counterpart.map_or("–".to_owned(), |it| abridged_text(&it.value, shown.names()));
+            push_if_different(variable.name.to_owned(), [abridged_text(&variable.value, shown.names()), counterpart]);
         }
         for variable in &other {
             if !one.iter().any(|it| (it.name, it.layer) == (variable.name, variable.layer)) {
-                push_if_different(variable.name.to_owned(), ["–".to_owned(), abridged_text(&variable.value)]);
+                push_if_different(
+                    variable.name.to_owned(),
+                    ["–".to_owned(), abridged_text(&variable.value, shown.names())],
+                );
             }
         }
     }
@@ -144,16 +147,24 @@ fn knowledge_view(shown: &Shown, process: ProcessId, comparison: &RunComparison,
                 1 => "has seen one event, which is the same in both".to_owned(),
                 count => format!("has seen the same {count} events in both"),
             };
-            format!("{process} can't tell the runs apart yet. Since they diverged, it {seen}.")
+            format!("{} can't tell the runs apart yet. Since they diverged, it {seen}.", shown.names().of(process))
         }
         [Some(one), Some(two)] => {
-            format!("{process} can tell the runs apart. In {} In {}", event(0, one), event(1, two))
+            format!("{} can tell the runs apart. In {} In {}", shown.names().of(process), event(0, one), event(1, two))
         }
         [Some(one), None] => {
-            format!("{process} has seen more events in one run. The first extra event is in {}", event(0, one))
+            format!(
+                "{} has seen more events in one run. The first extra event is in {}",
+                shown.names().of(process),
+                event(0, one)
+            )
         }
         [None, Some(two)] => {
-            format!("{process} has seen more events in one run. The first extra event is in {}", event(1, two))
+            format!(
+                "{} has seen more events in one run. The first extra event is in {}",
+                shown.names().of(process),
+                event(1, two)
+            )
         }
     };
     let chosen = shown.comparison.compare.is_some_and(|compare| compare.twin == Some(process));

@@ -106,7 +106,7 @@ pub fn events(shown: &Shown, from: u32, to: u32) -> Vec<EventRecord> {
         records.push(EventRecord {
             n,
             at_us: row.at.0,
-            process: row.at_process().map(|process| process.to_string()),
+            process: row.at_process().map(|process| shown.names().of(process).to_string()),
             kind: row.kind.word(),
             lamport: row.lamport,
             hybrid: hybrid.map(|stamp| (stamp.latest, stamp.count)),
@@ -128,9 +128,15 @@ pub fn vector(shown: &Shown, event: u32) -> Option<Vec<u32>> {
 pub fn state(shown: &Shown, event: u32) -> Map<String, Map<&'static str, String>> {
     let world = shown.recording().world_at(event);
     let variables = |process: ProcessId| {
-        world.variables(process).into_iter().map(|variable| (variable.name, variable.value.to_string())).collect()
+        world
+            .variables(process)
+            .into_iter()
+            .map(|variable| (variable.name, variable.value.to_text(shown.names())))
+            .collect()
     };
-    ProcessId::all(world.plan().processes).map(|process| (process.to_string(), variables(process))).collect()
+    ProcessId::all(world.plan().processes)
+        .map(|process| (shown.names().of(process).to_string(), variables(process)))
+        .collect()
 }
 
 /// What `orrery.summary()` returns.

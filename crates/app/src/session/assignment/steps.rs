@@ -1,11 +1,9 @@
 //! Tells one step of a graded run in the terms of the student's program: its trigger, and all that the handler did.
 
-use orrery_core::internal::{
-    Directive, listed, timer_index, typed_stable_variables, typed_variables, with_process_names,
-};
+use orrery_core::internal::{Directive, listed, timer_index, typed_stable_variables, typed_variables};
 
 use crate::assignment::StageRun;
-use crate::model::{ProcessId, Set, Variable};
+use crate::model::{ProcessId, ProcessNames, Set, Variable};
 use crate::session::shown::Shown;
 use crate::session::write::lines::program;
 use crate::sim::Action;
@@ -21,7 +19,7 @@ const MAX_VALUE_CHARS: usize = 40;
 pub fn step_sentence(shown: &Shown, run: &StageRun) -> String {
     let (recording, event) = (shown.recording(), shown.playback.event);
     let step = GradedStep { shown, run, event, replayed: recording.replayed(event) };
-    with_process_names(recording.process_names(), || step.sentences()).unwrap_or_else(|| {
+    step.sentences().unwrap_or_else(|| {
         let narration = shown.narration(event);
         format!("{} {}", narration.headline, narration.reason)
     })
@@ -44,36 +42,56 @@ impl GradedStep<'_> {
                 format!("A loop starts here. {}", self.run.loop_sentence()?)
             }
             (_, Some(Action::Directive(Directive::LoopRepeats | Directive::LoopContinues))) => self.loop_end()?,
-            (EventKind::Request, Some(&Action::Request { offer, argument, .. })) => {
-                self.handling(format!("{me} is asked to {}.", self.run.request_text(offer, argument)?))
-            }
+            (EventKind::Request, Some(&Action::Request { offer, argument, .. })) => self.handling(format!(
+                "{} is asked to {}.",
+                self.shown.names().of(me),
+                self.run.request_text(offer, argument, self.shown.names())?
+            )),
             (EventKind::Deliver, _) => {
                 let (message, from, _) = self.message()?;
-                self.handling(format!("{me} receives {message} from {}.", self.name(from)))
+                self.handling(format!("{} receives {message} from {}.", self.shown.names().of(me), self.name(from)))
             }
             (EventKind::Fire, _) => self.handling(match self.timer(row.timer) {
-                Some(timer) => format!("{me} times out on its {timer} timer."),
-                None => format!("{me} finishes its work."),
+                Some(timer) => format!("{} times out on its {timer} timer.", self.shown.names().of(me)),
+                None => format!("{} finishes its work.", self.shown.names().of(me)),
             }),
-            (EventKind::Recover, _) => self
-                .handling(format!("{me} restarts with {}. It has lost its timers and all other state.", self.disk())),
-            (EventKind::Crash, _) => format!("{me} crashes with {}.", self.disk()),
+            (EventKind::Recover, _) => self.handling(format!(
+                "{} restarts with {}. It has lost its timers and all other state.",
+                self.shown.names().of(me),
+                self.disk()
+            )),
+            (EventKind::Crash, _) => format!("{} crashes with {}.", self.shown.names().of(me), self.disk()),
             (EventKind::CrashArmed, _) => {
                 let mut later = recording.rows(self.event, recording.last());
                 let (crash, _) = later.find(|(_, row)| row.process == me && row.has(flags::CRASHED))?;
-                format!("No code runs yet. Orrery schedules {me} to crash partway through its handler at step {crash}.")
+                format!(
+                    "No code runs yet. Orrery schedules {} to crash partway through its handler at step {crash}.",
+                    self.shown.names().of(me)
+                )
             }
             (EventKind::Drop, _) => {
                 let (message, from, to) = self.message()?;
-                format!("The network loses {message} from {from} to {to}.")
+                format!(
+                    "The network loses {message} from {} to {}.",
+                    self.shown.names().of(from),
+                    self.shown.names().of(to)
+                )
             }
             (EventKind::Duplicate, _) => {
                 let (message, from, to) = self.message()?;
-                format!("The network duplicates {message} from {from} to {to}.")
+                format!(
+                    "The network duplicates {message} from {} to {}.",
+                    self.shown.names().of(from),
+                    self.shown.names().of(to)
+                )
             }
             (EventKind::LostAtCrashed, _) => {
                 let (message, from, to) = self.message()?;
-                format!("{message} from {from} to {to} is lost because {to} is down.")
+                format!(
+                    "{message} from {} to {to} is lost because {to} is down.",
+                    self.shown.names().of(from),
+                    to = self.shown.names().of(to)
+                )
             }
             _ => return None,
         })
@@ -88,7 +106,8 @@ impl GradedStep<'_> {
             return format!("{trigger} Its handler fails at the marked line, which stops the process.");
         }
         let (done, cut_off) = step.effects.list.split_at(step.done.min(step.effects.list.len()));
-        let mut deeds: Vec<String> = changed(&old, &new).map(change_phrase).collect();
+        let mut deeds: Vec<String> =
+            changed(&old, &new).map(|variable| change_phrase(variable, self.shown.names())).collect();
         deeds.extend(self.phrases(done, "s"));
         let deeds = listed(&deeds);
         if step.row.has(flags::CRASHED) {
@@ -111,14 +130,18 @@ impl GradedStep<'_> {
     /// Phrases such as "sends ASK(1) to B and C". Each verb gets the `ending`.
     fn phrases(&self, effects: &[LayeredEffect], ending: &str) -> Vec<String> {
         let sent = |entry: &LayeredEffect| match &entry.effect {
-            Effect::Send { to, message, .. } => Some((self.run.text_of(&**message)?, *to)),
+            Effect::Send { to, message, .. } => Some((self.run.text_of(&**message, self.shown.names())?, *to)),
             _ => None,
         };
         let phrase = |group: &[LayeredEffect]| {
             Some(match &group[0].effect {
                 Effect::Send { message, .. } => {
                     let receivers: Vec<String> = group.iter().filter_map(sent).map(|(_, to)| self.name(to)).collect();
-                    format!("send{ending} {} to {}", self.run.text_of(&**message)?, listed(&receivers))
+                    format!(
+                        "send{ending} {} to {}",
+                        self.run.text_of(&**message, self.shown.names())?,
+                        listed(&receivers)
+                    )
                 }
                 Effect::Indicate { indication, .. } => self.run.indication_phrase(&**indication, ending)?,
                 Effect::SetTimer { timer, .. } => format!("start{ending} the timer {}", self.timer(*timer)?),
@@ -155,7 +178,7 @@ impl GradedStep<'_> {
     fn message(&self) -> Option<(String, ProcessId, ProcessId)> {
         let id = self.shown.recording().message(self.replayed.step.row.message)?.id;
         let message = self.replayed.before.message(id).or(self.replayed.after.message(id))?;
-        Some((self.run.text_of(&*message.payload)?, id.from, id.to))
+        Some((self.run.text_of(&*message.payload, self.shown.names())?, id.from, id.to))
     }
 
     /// The name of one of the program's own timers with its key, in quotes.
@@ -175,12 +198,18 @@ impl GradedStep<'_> {
             return "nothing on its disk".to_owned();
         };
         let saved = typed_stable_variables(world, record);
-        let text = |it: &Variable| short_value(it).map_or(it.name.to_owned(), |value| format!("{} = {value}", it.name));
+        let text = |it: &Variable| {
+            short_value(it, self.shown.names()).map_or(it.name.to_owned(), |value| format!("{} = {value}", it.name))
+        };
         format!("{} on its disk", listed(&saved.iter().map(text).collect::<Vec<_>>()))
     }
 
     fn name(&self, process: ProcessId) -> String {
-        if process == self.replayed.step.row.process { "itself".to_owned() } else { process.to_string() }
+        if process == self.replayed.step.row.process {
+            "itself".to_owned()
+        } else {
+            self.shown.names().of(process).to_string()
+        }
     }
 }
 
@@ -198,12 +227,12 @@ fn changed<'a>(old: &'a [Variable], new: &'a [Variable]) -> impl Iterator<Item =
     old.iter().zip(new).filter(|(old, new)| old != new).map(|(_, new)| new)
 }
 
-fn short_value(variable: &Variable) -> Option<String> {
-    Some(variable.value.to_string()).filter(|value| value.chars().count() <= MAX_VALUE_CHARS)
+fn short_value(variable: &Variable, names: ProcessNames<'_>) -> Option<String> {
+    Some(variable.value.to_text(names)).filter(|value| value.chars().count() <= MAX_VALUE_CHARS)
 }
 
-fn change_phrase(variable: &Variable) -> String {
-    match short_value(variable) {
+fn change_phrase(variable: &Variable, names: ProcessNames<'_>) -> String {
+    match short_value(variable, names) {
         Some(value) => format!("sets “{}” to {value}", variable.name),
         None => format!("changes “{}”", variable.name),
     }

@@ -1,6 +1,6 @@
 //! All the variables of a student's program at the current step, each with the step that its value comes from.
 
-use orrery_core::internal::{typed_stable_variables, typed_variables, with_process_names};
+use orrery_core::internal::{typed_stable_variables, typed_variables};
 
 use crate::model::{ProcessId, Variable};
 use crate::session::shown::Shown;
@@ -26,23 +26,22 @@ pub struct TracedValue {
 }
 
 pub fn variable_table(shown: &Shown) -> VariableTable {
-    with_process_names(shown.recording().process_names(), || {
-        let count = shown.recording().plan().processes;
-        let mut rows: Vec<VariableRow> = Vec::new();
-        for (process, values) in ProcessId::all(count).zip(traced_values(shown)) {
-            for (name, value) in values {
-                let index = rows.iter().position(|row| row.name == name).unwrap_or(rows.len());
-                if index == rows.len() {
-                    rows.push(VariableRow { name, values: vec![None; usize::from(count)] });
-                }
-                rows[index].values[process.index()] = Some(value);
+    let count = shown.recording().plan().processes;
+    let mut rows: Vec<VariableRow> = Vec::new();
+    for (process, values) in ProcessId::all(count).zip(traced_values(shown)) {
+        for (name, value) in values {
+            let index = rows.iter().position(|row| row.name == name).unwrap_or(rows.len());
+            if index == rows.len() {
+                rows.push(VariableRow { name, values: vec![None; usize::from(count)] });
             }
+            rows[index].values[process.index()] = Some(value);
         }
-        let world = shown.world();
-        let columns =
-            ProcessId::all(count).zip(world.hosts()).map(|(process, host)| (process.to_string(), host.state.is_none()));
-        VariableTable { processes: columns.collect(), rows }
-    })
+    }
+    let world = shown.world();
+    let columns = ProcessId::all(count)
+        .zip(world.hosts())
+        .map(|(process, host)| (shown.names().of(process).to_string(), host.state.is_none()));
+    VariableTable { processes: columns.collect(), rows }
 }
 
 /// Follows the variables of every process from the start of the run to the current step.
@@ -50,7 +49,8 @@ fn traced_values(shown: &Shown) -> Vec<Vec<(&'static str, TracedValue)>> {
     let recording = shown.recording();
     let start = recording.world_at(0);
     let initial: Vec<_> = ProcessId::all(start.plan().processes).map(|it| surviving_variables(&start, it)).collect();
-    let at_start = |variable: &Variable| (variable.name, TracedValue { text: variable.value.to_string(), since: 0 });
+    let at_start =
+        |variable: &Variable| (variable.name, TracedValue { text: variable.value.to_text(shown.names()), since: 0 });
     let mut values: Vec<Vec<_>> = initial.iter().map(|own| own.iter().map(at_start).collect()).collect();
 
     for (event, row) in recording.rows(0, shown.playback.event) {
@@ -58,9 +58,9 @@ fn traced_values(shown: &Shown) -> Vec<Vec<(&'static str, TracedValue)>> {
         let current = surviving_variables(&recording.world_at(event), process);
         for (declared, (name, value)) in initial[process.index()].iter().zip(&mut values[process.index()]) {
             let text = match current.iter().find(|variable| variable.name == *name) {
-                Some(variable) => variable.value.to_string(),
+                Some(variable) => variable.value.to_text(shown.names()),
                 // The process has crashed before its first write to disk.
-                None if declared.durable => declared.value.to_string(),
+                None if declared.durable => declared.value.to_text(shown.names()),
                 None => "(lost)".to_owned(),
             };
             if text != value.text {

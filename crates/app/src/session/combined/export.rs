@@ -112,7 +112,7 @@ fn compose(
 ) -> DisplayList {
     let (width, height) = (export.width as f32, export.height as f32);
     let processes = ProcessId::all(shown.recording().plan().processes.min(MAX_BOLD_NAMES));
-    let names: Vec<String> = processes.map(|process| process.to_string()).collect();
+    let names: Vec<String> = processes.map(|process| shown.names().of(process).to_string()).collect();
     let header = match export.words {
         true => heading(texts.each_ref().map(String::as_str), &names, options.screen, width),
         false => DisplayList::new(0.0, 0.0),

@@ -150,9 +150,9 @@ fn message_contents(shown: &Shown, serial: u32, tells_arrival: bool) -> Option<P
     let row = recording.message(serial).filter(|row| row.sent <= event)?;
     let spec = recording.algorithm().view_spec();
     let entry = |(name, value): &(&'static str, _)| {
-        let boxes =
-            Some(StateCell::of_variable(value, ColumnStyle::Queue)).filter(|cell| cell.items().len() <= MAX_BOXES);
-        let value = boxes.unwrap_or_else(|| StateCell::value(abridged_text(value)));
+        let boxes = Some(StateCell::of_variable(value, ColumnStyle::Queue, shown.names()))
+            .filter(|cell| cell.items().len() <= MAX_BOXES);
+        let value = boxes.unwrap_or_else(|| StateCell::value(abridged_text(value, shown.names())));
         Entry { id: name, name, value, was: None, meaning: spec.meaning(name), is_pinned: None }
     };
     let entries: Vec<Entry> = message_fields(recording, serial, event).iter().map(entry).collect();
@@ -160,9 +160,9 @@ fn message_contents(shown: &Shown, serial: u32, tells_arrival: bool) -> Option<P
     let in_flight = input.world.message(row.id).filter(|message| !message.held && !message.waits);
     let is_timed = tells_arrival && in_flight.is_some() && shown.lens.viewpoint().is_none() && !row.moved;
     let whereabouts = sentence::message(&input, serial);
-    let route = format!(" from {} to {}", row.id.from, row.id.to);
+    let route = format!(" from {} to {}", shown.names().of(row.id.from), shown.names().of(row.id.to));
     let fate = whereabouts.rsplit_once(&route).map_or("", |(_, fate)| fate.trim_matches([',', ':', '.', ' ']));
-    let mut status = format!("From {} to {} · {fate}", row.id.from, row.id.to);
+    let mut status = format!("From {} to {} · {fate}", shown.names().of(row.id.from), shown.names().of(row.id.to));
     if is_timed {
         let micros = row.due.since(input.world.now()).div_ceil(MILLISECOND) * MILLISECOND;
         status += &format!(", due in {}", short::short_duration(micros));
@@ -207,7 +207,7 @@ fn process_contents(session: &Session, process: ProcessId) -> Popover {
     let role = row.iter().flat_map(|row| [row.role.as_str(), &row.role_note]).filter(|part| !part.is_empty());
     let may_lose_lane = shown.recording().plan().processes > MAX_PROCESSES_WITH_LANES;
     Popover {
-        title: process.to_string(),
+        title: session.names().of(process).to_string(),
         status: role.collect::<Vec<_>>().join(" · "),
         sections: sections.into_iter().flatten().collect(),
         lane: may_lose_lane.then(|| (process, session.pins.lanes.contains(&process))),

@@ -32,7 +32,9 @@ pub struct PageWords {
 }
 
 fn process_names(shown: &Shown) -> Vec<String> {
-    ProcessId::all(shown.recording().plan().processes.min(MAX_BOLD_NAMES)).map(|process| process.to_string()).collect()
+    ProcessId::all(shown.recording().plan().processes.min(MAX_BOLD_NAMES))
+        .map(|process| shown.names().of(process).to_string())
+        .collect()
 }
 
 /// The key events after the start. While a question is open, they end where the question stops.

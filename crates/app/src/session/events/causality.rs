@@ -209,7 +209,7 @@ impl Shown {
             let clock = |event, process| recording.clock(event, process).0;
             let lamport = recording.row(event).map_or(0, |row| row.lamport);
             let lamport = self.drawn_stamp(event, LogicalClock::Lamport).unwrap_or_else(|| lamport.to_string());
-            view.stamps.push(("Lamport", format!("({lamport}, {})", point.process)));
+            view.stamps.push(("Lamport", format!("({lamport}, {})", self.names().of(point.process))));
             if order.processes() <= MAX_VECTOR_LEN {
                 view.stamps.push((
                     "vector",

@@ -74,7 +74,7 @@ impl Shown {
     fn message_name(&self, serial: u32) -> String {
         let recording = self.recording();
         let Some(row) = recording.message(serial) else { return String::new() };
-        format!("{} {}", row.id, message_name(&**recording.algorithm(), row.kind))
+        format!("{} {}", row.id.to_text(self.names()), message_name(&**recording.algorithm(), row.kind))
     }
 
     /// The cut in words.
@@ -92,7 +92,9 @@ impl Shown {
             Some(row) => format!(
                 "This cut is inconsistent because {} is received inside the cut, at step {}, but sent outside it, \
                  at step {}.",
-                row.id, row.ended, row.sent
+                row.id.to_text(self.names()),
+                row.ended,
+                row.sent
             ),
         };
         let event_link = |event: u32| (event, crate::scene::words::sentence::event(recording, event));
@@ -104,7 +106,8 @@ impl Shown {
         let name = |serial: &u32| Some((row(serial)?.sent, self.message_name(*serial)));
         let (frontier, counts) =
             (ProcessId::all(cut.0.len() as u16).take(MAX_LISTED_PROCESSES), recording.causal_order().vector(cut));
-        let frontier: Vec<String> = frontier.map(|process| format!("{process}{}", counts.of(process))).collect();
+        let frontier: Vec<String> =
+            frontier.map(|process| format!("{}{}", self.names().of(process), counts.of(process))).collect();
         Some(CutView {
             frontier: frontier.join(" "),
             consistent: overlay.torn.is_empty(),
@@ -168,5 +171,6 @@ fn set_cut(stage: &mut Stage<'_>, cut: Frontier, process: ProcessId) {
     let last = last_in_cut(&stage.recording().causal_order(), &cut, process);
     stage.causality.cut = Some(cut);
     let verdict = stage.cut_view().map_or(String::new(), |cut| cut.sentence);
-    stage.feedback.spoken = format!("The cut crosses {process}'s lane just after step {last}. {verdict}");
+    stage.feedback.spoken =
+        format!("The cut crosses {}'s lane just after step {last}. {verdict}", stage.names().of(process));
 }

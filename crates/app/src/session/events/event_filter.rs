@@ -95,7 +95,7 @@ impl EventFilter {
                 .filter(|exchange| matches_process(exchange.process) || exchange.peer.is_some_and(matches_process))
                 .map(|exchange| FoundEvent {
                     event: exchange.first,
-                    exchange_sentence: Some(exchange::exchange(exchange)),
+                    exchange_sentence: Some(exchange::exchange(exchange, recording.names())),
                 })
                 .filter(|found| found.exchange_sentence.as_deref().is_some_and(matches_text))
                 .collect();

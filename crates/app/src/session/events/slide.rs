@@ -67,13 +67,17 @@ impl Shown {
         let id = serial.and_then(|serial| recording.message(serial)).map(|message| message.id);
         let process_of = |event| order.point(event).map(|point| point.process);
         match (id, cause.is_some_and(|cause| cause.event == earlier)) {
-            (Some(id), true) if blocker < event => format!("must come after {id} is sent (step {blocker})"),
-            (Some(id), true) => format!("must come before {id} is received (step {blocker})"),
+            (Some(id), true) if blocker < event => {
+                format!("must come after {} is sent (step {blocker})", id.to_text(self.names()))
+            }
+            (Some(id), true) => format!("must come before {} is received (step {blocker})", id.to_text(self.names())),
             _ if blocker == 0 => "must come after the start".to_owned(),
             _ => {
                 let relation = if blocker < event { "after" } else { "before" };
                 match process_of(blocker).filter(|_| process_of(blocker) == process_of(event)) {
-                    Some(process) => format!("must come {relation} step {blocker} on the same process, {process}"),
+                    Some(process) => {
+                        format!("must come {relation} step {blocker} on the same process, {}", self.names().of(process))
+                    }
                     None => {
                         let what = sentence::event(recording, blocker);
                         format!("must come {relation} step {blocker}: {}", what.trim_end_matches('.'))

@@ -117,7 +117,7 @@ pub(super) fn act_together(stage: &mut Stage<'_>, actions: &[Action]) -> Result<
     let start = taken_over.as_ref().map_or(stage.recording(), |(past, _)| past).fork(event, first);
     let fork = start.and_then(|start| steps.try_fold(start, |fork, action| fork.fork(fork.last(), action)));
     let fork = fork.map_err(|refusal| {
-        stage.refuse(format!("You can't do that now: {refusal}."));
+        stage.refuse(format!("You can't do that now: {}.", refusal.to_text(stage.names())));
         Refused
     })?;
     if fork.decisions().last().is_some_and(|made| made.after >= fork.last()) {

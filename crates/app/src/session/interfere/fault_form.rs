@@ -97,8 +97,9 @@ fn byzantine_strategies(shown: &Shown) -> Vec<(String, ByzantineStrategy)> {
     ];
     let forgeries = recording.algorithm().forgeries().iter();
     all.extend((0..).zip(forgeries).map(|(index, name)| (format!("forges: {name}"), ByzantineStrategy::Forge(index))));
-    let replay =
-        |receiver: ProcessId| (format!("replays what it last sent to {receiver}"), ByzantineStrategy::Replay(receiver));
+    let replay = |receiver: ProcessId| {
+        (format!("replays what it last sent to {}", shown.names().of(receiver)), ByzantineStrategy::Replay(receiver))
+    };
     all.extend(ProcessId::all(recording.plan().processes.min(MAX_REPLAY_TARGETS)).map(replay));
     all
 }
@@ -187,14 +188,15 @@ fn message_group(shown: &Shown, world: &World) -> Option<GroupView> {
     let forgeries = world.algorithm().forgeries().iter().zip(0..);
     let forgeries = forgeries.map(|(name, forgery)| (format!("Forge: {name}"), Fault::Forge { message, forgery }));
     let senders = ProcessId::all(world.plan().processes.min(MAX_LISTED_PROCESSES));
-    let claims = senders.map(|sender| (format!("Impersonate {sender}"), Fault::Impersonate { message, sender }));
+    let claims = senders
+        .map(|sender| (format!("Impersonate {}", shown.names().of(sender)), Fault::Impersonate { message, sender }));
     let lies = forgeries.chain(claims).map(|(name, fault)| fault_button(world, name, fault));
     let corrupt = fault_button(world, "Corrupt".to_owned(), Fault::Corrupt { message });
     // A process's view doesn't reveal who is Byzantine.
     let lies = lies.filter(|button| button.refused.is_none() && shown.lens.viewpoint().is_none());
     Some(GroupView {
         name: "Message",
-        state: format!("{} to {}", message.from, message.to),
+        state: format!("{} to {}", shown.names().of(message.from), shown.names().of(message.to)),
         hint: "To forge a message, first make its sender Byzantine. To impersonate another process, also turn off \
              “Authenticated senders” in Settings.",
         fields: Vec::new(),
@@ -211,7 +213,7 @@ fn speed_group(world: &World, process: ProcessId) -> GroupView {
 /// The button of a fault that needs no field.
 fn fault_button(world: &World, name: String, fault: Fault) -> QuickActionView {
     let action = Action::Fault(fault);
-    let refused = world.refusal(&action).map(|refusal| refusal.to_string());
+    let refused = world.refusal(&action).map(|refusal| refusal.to_text(world.names()));
     QuickActionView { name, key: "", message: ActMessage::Action(action).into(), refused }
 }
 
@@ -246,7 +248,7 @@ fn byzantine_group(shown: &Shown, world: &World, process: ProcessId) -> GroupVie
     let process_set_field = |name: &str, meaning, field_id, is_ticked: &dyn Fn(ProcessId) -> bool| {
         let control = FieldControl::Many(
             ProcessId::all(world.plan().processes.min(MAX_LISTED_PROCESSES))
-                .map(|process| (process, is_ticked(process)))
+                .map(|process| (process, world.names().of(process).to_string(), is_ticked(process)))
                 .collect(),
         );
         FieldView { name: name.to_owned(), meaning, knob: field_id, control }
@@ -257,7 +259,7 @@ fn byzantine_group(shown: &Shown, world: &World, process: ProcessId) -> GroupVie
     let strategies = strategies.into_iter().map(|(name, _)| name).collect();
     GroupView {
         name: "Byzantine",
-        state: if is_byzantine { format!("{process} is Byzantine") } else { String::new() },
+        state: if is_byzantine { format!("{} is Byzantine", shown.names().of(process)) } else { String::new() },
         hint: "Orrery alters the process's outgoing messages. The process counts as Byzantine from then on, even if \
              it later follows the algorithm again.",
         fields: vec![
@@ -277,7 +279,12 @@ fn byzantine_group(shown: &Shown, world: &World, process: ProcessId) -> GroupVie
             ),
         ],
         acts: vec![
-            form_button(shown, world, FormAction::Lie, format!("Make {} Byzantine", sentence::names(&colluders))),
+            form_button(
+                shown,
+                world,
+                FormAction::Lie,
+                format!("Make {} Byzantine", sentence::members(&colluders, shown.names())),
+            ),
             form_button(shown, world, FormAction::BeHonest, "Follow the algorithm again".into()),
         ],
     }
@@ -328,7 +335,12 @@ fn crash_point_group(shown: &Shown, world: &World, process: ProcessId) -> GroupV
             number_field("Actions before the crash", "", FieldId::Count, i64::from(draft.effects_before_crash), 0),
             choice_field("Kind of action", "", FieldId::Point, points, draft.crash_point_index),
         ],
-        acts: vec![form_button(shown, world, FormAction::CrashPoint, format!("Crash {process} there"))],
+        acts: vec![form_button(
+            shown,
+            world,
+            FormAction::CrashPoint,
+            format!("Crash {} there", shown.names().of(process)),
+        )],
     }
 }
 
@@ -337,17 +349,26 @@ fn link_group(shown: &Shown, world: &World, process: ProcessId) -> GroupView {
     let process_count = world.plan().processes;
     GroupView {
         name: "Link",
-        state: format!("{from} to {to}"),
+        state: format!("{} to {}", shown.names().of(from), shown.names().of(to)),
         hint: "",
         fields: vec![
-            choice_field("Other end", "", FieldId::Peer, process_names(process_count), to.index()),
+            choice_field("Other end", "", FieldId::Peer, process_names(process_count, shown.names()), to.index()),
             in_transit_field(shown),
         ],
         acts: vec![
-            form_button(shown, world, FormAction::CutOneWay, format!("Cut {from}→{to}")),
+            form_button(
+                shown,
+                world,
+                FormAction::CutOneWay,
+                format!("Cut {}→{}", shown.names().of(from), shown.names().of(to)),
+            ),
             form_button(shown, world, FormAction::CutBothWays, "Cut both ways".into()),
             form_button(shown, world, FormAction::HealLink, "Heal".into()),
-            fault_button(world, format!("Heal only {from}→{to}"), Fault::Heal { from, to, both: false }),
+            fault_button(
+                world,
+                format!("Heal only {}→{}", shown.names().of(from), shown.names().of(to)),
+                Fault::Heal { from, to, both: false },
+            ),
         ],
     }
 }
@@ -357,7 +378,13 @@ fn partition_group(shown: &Shown, world: &World) -> GroupView {
     let sides: Vec<FieldView> = ProcessId::all(world.plan().processes.min(MAX_LISTED_PROCESSES))
         .map(|process| {
             let side = draft.side_of.get(&process).copied().unwrap_or(0);
-            choice_field(&format!("{process}'s group"), "", FieldId::Side(process), to_strings(&SIDE_NAMES), side)
+            choice_field(
+                &format!("{}'s group", shown.names().of(process)),
+                "",
+                FieldId::Side(process),
+                to_strings(&SIDE_NAMES),
+                side,
+            )
         })
         .collect();
     let mut fields = vec![in_transit_field(shown)];
@@ -382,7 +409,7 @@ fn partition_group(shown: &Shown, world: &World) -> GroupView {
 /// Button of the form, with the reason if its fault is impossible now.
 fn form_button(shown: &Shown, world: &World, action: FormAction, name: String) -> QuickActionView {
     let refused = match form_fault(shown, action) {
-        Ok(fault) => world.refusal(&Action::Fault(fault)).map(|refusal| refusal.to_string()),
+        Ok(fault) => world.refusal(&Action::Fault(fault)).map(|refusal| refusal.to_text(shown.names())),
         Err(why) => Some(why),
     };
     QuickActionView { name, key: "", message: Input::Act(ActMessage::Form(action)), refused }
@@ -396,7 +423,7 @@ fn in_transit_field(shown: &Shown) -> FieldView {
 /// The process that is interfered with, as a field.
 pub fn target_field(shown: &Shown) -> FieldView {
     let mut options = vec!["–".to_owned()];
-    options.extend(process_names(shown.recording().plan().processes));
+    options.extend(process_names(shown.recording().plan().processes, shown.names()));
     let chosen = target_process(shown).map_or(0, |process| process.index() + 1);
     choice_field("Process", "", FieldId::Process, options, chosen)
 }

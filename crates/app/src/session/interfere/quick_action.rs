@@ -71,7 +71,7 @@ impl Shown {
                 let earliest = timers.iter().min_by_key(|armed| armed.due);
                 earliest
                     .map(|armed| Action::Fire { process, timer: armed.timer })
-                    .ok_or_else(|| format!("{process} has no timer set."))
+                    .ok_or_else(|| format!("{} has no timer set.", self.names().of(process)))
             }
             (QuickAction::Request, target) => {
                 let requests = self.world().requests();
@@ -86,7 +86,7 @@ impl Shown {
                     .map(|choice| self.with_fresh_argument(choice.action))
                     .ok_or_else(|| {
                         refused.map_or("This algorithm doesn't accept client requests.".to_owned(), |why| {
-                            format!("You can't do that now: {why}.")
+                            format!("You can't do that now: {}.", why.to_text(self.names()))
                         })
                     })
             }

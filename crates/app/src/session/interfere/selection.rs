@@ -55,7 +55,7 @@ pub(in crate::session) fn update_selection(stage: &mut Stage<'_>, message: Selec
             let group: Vec<ProcessId> = stage.selection.group.iter().copied().collect();
             stage.feedback.spoken = match group.is_empty() {
                 true => "No process is selected.".to_owned(),
-                false => format!("Selected: {}.", sentence::names(&group)),
+                false => format!("Selected: {}.", sentence::members(&group, stage.names())),
             };
         }
     }

@@ -42,7 +42,7 @@ pub fn split(shown: &Shown) -> Option<SplitView> {
         ProcessId::all(process_count.min(MAX_TICK_BOXES)).map(|process| (process, group.contains(&process))).collect();
     let group: Vec<ProcessId> = group.iter().copied().collect();
     let has_two_sides = !group.is_empty() && group.len() < usize::from(process_count);
-    let name = has_two_sides.then(|| sentence::capital(&sentence::split(&group, process_count)));
+    let name = has_two_sides.then(|| sentence::capital(&sentence::split(&group, process_count, shown.names())));
     Some(SplitView { ticks, name })
 }
 

@@ -6,7 +6,7 @@ use thiserror::Error;
 use super::act::act_together;
 use crate::session::run::stage::Stage;
 use crate::session::shown::Shown;
-use crate::sim::{Action, Cause, Refusal, Step};
+use crate::sim::{Action, Cause, Step};
 
 /// Each character is an event of the run and a move in its link.
 const MAX_CHARS: usize = 80;
@@ -23,7 +23,7 @@ pub enum TypingError {
     #[error("Character {number} would be past the last position, which is {last}. Shorten the text.")]
     PastTheEnd { number: u32, last: u32 },
     #[error("You can’t type character {number}, because {refusal}.")]
-    Refused { number: u32, refusal: Refusal },
+    Refused { number: u32, refusal: String },
 }
 
 /// The argument of this kind of request that takes a text, and its characters.
@@ -62,7 +62,7 @@ pub(crate) fn requests_for(shown: &Shown, request: &Action, text: &str) -> Resul
 
         let request = Action::Request { process, offer, argument };
         let applied = world.apply(&request, Cause::User, &mut Step::default());
-        applied.map_err(|refusal| TypingError::Refused { number, refusal })?;
+        applied.map_err(|refusal| TypingError::Refused { number, refusal: refusal.to_text(world.names()) })?;
         requests.push(request);
     }
     Ok(requests)

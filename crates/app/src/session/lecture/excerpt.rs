@@ -1,6 +1,5 @@
 //! The part of a scenario that a slide shows: its key events, and the choice of the first and the last one.
 
-use orrery_core::internal::with_process_names;
 use orrery_scene::internal::KeyStep;
 
 use crate::catalog;
@@ -31,7 +30,7 @@ pub(super) fn excerpt_run(excerpt: &RunExcerpt) -> Option<Shown> {
 
 pub fn excerpt_stops(excerpt: &RunExcerpt) -> Option<ExcerptStops> {
     let run = excerpt_run(excerpt)?;
-    let steps = with_process_names(run.recording().process_names(), || timeline(&run));
+    let steps = timeline(&run);
     let end = steps.last()?.event;
     let is_included = |event: u32| (excerpt.from..=excerpt.to.unwrap_or(end)).contains(&event);
 

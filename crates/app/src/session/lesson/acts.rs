@@ -43,7 +43,7 @@ pub(in crate::session) fn possible_acts(shown: &Shown, kinds: &[ActionKind]) -> 
         for (label, action) in &mut acts {
             if let Some(message) = target_message(&world, action) {
                 let summary = message_summary(shown.recording(), message.serial, shown.playback.event);
-                *label = format!("{}→{} {summary}", message.id.from, message.id.to);
+                *label = format!("{}→{} {summary}", shown.names().of(message.id.from), shown.names().of(message.id.to));
             }
         }
         ActGroup { verb: *action_kind, acts }
@@ -64,7 +64,7 @@ fn target_message<'a>(world: &'a World, action: &Action) -> Option<&'a InFlight>
 pub(super) fn candidate_acts(world: &World, action_kind: ActionKind) -> Vec<(String, Action)> {
     let processes = || ProcessId::all(world.plan().processes);
     let for_each_process = |fault: fn(ProcessId) -> Fault| {
-        processes().map(|process| (process.to_string(), Action::Fault(fault(process)))).collect()
+        processes().map(|process| (world.names().of(process).to_string(), Action::Fault(fault(process)))).collect()
     };
     match action_kind {
         ActionKind::Crash => for_each_process(|process| Fault::Crash { process }),
@@ -76,14 +76,21 @@ pub(super) fn candidate_acts(world: &World, action_kind: ActionKind) -> Vec<(Str
             let singletons = all.iter().map(|process| vec![*process]);
             // Of larger groups, only the first n processes are offered.
             let prefixes = (2..all.len().saturating_sub(1)).map(|count| all[..count].to_vec());
-            let isolate = |group: Vec<ProcessId>| (sentence::names(&group), Action::Fault(Fault::Isolate { group }));
+            let isolate = |group: Vec<ProcessId>| {
+                (sentence::members(&group, world.names()), Action::Fault(Fault::Isolate { group }))
+            };
             singletons.chain(prefixes).map(isolate).collect()
         }
         ActionKind::Heal => vec![("every link".to_owned(), Action::Fault(Fault::HealAll))],
         ActionKind::Cut => {
             let links =
                 processes().flat_map(|from| processes().map(move |to| (from, to))).filter(|(from, to)| from != to);
-            let cut = |(from, to)| (format!("{from}→{to}"), Action::Fault(Fault::Cut { from, to, both: false }));
+            let cut = |(from, to)| {
+                (
+                    format!("{}→{}", world.names().of(from), world.names().of(to)),
+                    Action::Fault(Fault::Cut { from, to, both: false }),
+                )
+            };
             links.map(cut).collect()
         }
         ActionKind::Request => {
@@ -96,7 +103,10 @@ pub(super) fn candidate_acts(world: &World, action_kind: ActionKind) -> Vec<(Str
                 PendingEvent::Message(_) => None,
             });
             let labelled_act = |(process, timer)| {
-                (format!("{process}: {}", world.algorithm().timer_name(timer)), Action::Fire { process, timer })
+                (
+                    format!("{}: {}", world.names().of(process), world.algorithm().timer_name(timer)),
+                    Action::Fire { process, timer },
+                )
             };
             timers.map(labelled_act).collect()
         }
@@ -109,7 +119,7 @@ pub(super) fn candidate_acts(world: &World, action_kind: ActionKind) -> Vec<(Str
                     ActionKind::Delay => Action::Fault(Fault::Delay { message: id, micros: DELAY_US }),
                     _ => Action::Fault(Fault::Drop { message: id }),
                 };
-                (format!("{kind} {}→{}", id.from, id.to), action)
+                (format!("{kind} {}→{}", world.names().of(id.from), world.names().of(id.to)), action)
             };
             messages_in_flight(world).map(labelled_act).collect()
         }

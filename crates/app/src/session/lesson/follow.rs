@@ -185,7 +185,10 @@ fn wrong_cut_reason(shown: &Shown, cut: &Frontier) -> String {
         Some((sent, received)) => format!(
             "Your cut is inconsistent. {} receives a message at step {}, but {} doesn't send it until step {}, \
              which is outside the cut.",
-            received.process, received.event, sent.process, sent.event
+            shown.names().of(received.process),
+            received.event,
+            shown.names().of(sent.process),
+            sent.event
         ),
         None => "Your cut is consistent, but it isn't the one that the task asks for.".to_owned(),
     }

@@ -3,7 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::model::{ProcessId, Set};
+use crate::model::{ProcessId, ProcessNames, Set};
 use crate::question::{
     Answer, Condition, Event, ExpectedStatus, GivenAnswer, Pattern, PropertyCondition, Question, Variable,
 };
@@ -51,15 +51,17 @@ impl Claim {
     }
 
     /// Label of the condition, which precedes the expected word: “B says”.
-    fn label(&self) -> String {
+    fn label(&self, names: ProcessNames<'_>) -> String {
         match self {
             Claim::Otherwise => "no other answer is correct".to_owned(),
             Claim::AlwaysRight => "I mark it as the correct answer".to_owned(),
-            Claim::Says(process) => format!("{process} reports"),
+            Claim::Says(process) => format!("{} reports", names.of(process)),
             Claim::Variable(NO_PROCESS, name) if name == "chosen" => "the chosen value is".to_owned(),
             Claim::Variable(NO_PROCESS, name) if name == "decide" => "the decided value is".to_owned(),
             Claim::Variable(NO_PROCESS, name) => format!("a process reports “{name}” with a value"),
-            Claim::Variable(process, name) => format!("{process}'s variable “{name}” has a value after its next step"),
+            Claim::Variable(process, name) => {
+                format!("{}'s variable “{name}” has a value after its next step", names.of(process))
+            }
             Claim::Property(name, is) => {
                 let is = match is {
                     ExpectedStatus::Holds => "holds",
@@ -283,11 +285,16 @@ pub fn claim_hint(shown: &Shown, claim: &Claim, stop: u32) -> Option<String> {
             let names: Set<&str> = reports.map(|report| report.name).collect();
             let indications: Vec<String> = names.iter().map(|word| format!("“{word}”")).collect();
             let indications = if indications.is_empty() { "nothing".to_owned() } else { indications.join(", ") };
-            Some(format!("In this run, {process} reports {indications} after step {stop}."))
+            Some(format!("In this run, {} reports {indications} after step {stop}.", shown.names().of(process)))
         }
         Claim::Variable(NO_PROCESS, name) => {
             let report = outlook.reports.iter().find(|report| report.name == name)?;
-            Some(format!("At step {} of this run, {} {}.", report.event, report.process, report.sentence))
+            Some(format!(
+                "At step {} of this run, {} {}.",
+                report.event,
+                shown.names().of(report.process),
+                report.sentence
+            ))
         }
         Claim::Variable(process, name) => {
             let mut run = shown.recording().clone();
@@ -299,7 +306,11 @@ pub fn claim_hint(shown: &Shown, claim: &Claim, stop: u32) -> Option<String> {
             let world = run.world_at(next_event);
             let variables = run.algorithm().variables(&**world.host(*process)?.state.as_ref()?);
             let variable = variables.iter().find(|variable| variable.name == name)?;
-            Some(format!("In this run, the value after {process}'s next step is “{}”.", variable.value))
+            Some(format!(
+                "In this run, the value after {}'s next step is “{}”.",
+                shown.names().of(process),
+                variable.value.to_text(shown.names())
+            ))
         }
         _ => None,
     }
@@ -349,7 +360,7 @@ pub fn draft_view(shown: &Shown) -> Option<DraftView> {
     let missing = validate_draft(shown, &draft).err();
     let indications: Set<&str> = draft.outlook.reports.iter().map(|report| report.name).collect();
     let words = indications.iter().map(ToString::to_string).collect();
-    let claims = claims.into_iter().map(|claim| ClaimView { words: claim.label(), claim }).collect();
+    let claims = claims.into_iter().map(|claim| ClaimView { words: claim.label(shown.names()), claim }).collect();
     Some(DraftView { draft, answers, claims, words, missing })
 }
 

@@ -24,7 +24,7 @@ fn which_value(kind: &str) -> Session {
     write(&mut session, DraftField::Ask, "Which value is chosen?");
     write(&mut session, DraftField::Answer(0), "7");
     write(&mut session, DraftField::Answer(1), "Another one");
-    let kinds = form(&session).condition_kinds();
+    let kinds = form(&session).condition_kinds(session.names());
     assert!(kinds.len() <= 12, "{kinds:?}");
     let kind = kinds.iter().find(|known| known.name.starts_with(kind)).expect("it is offered");
     write(&mut session, DraftField::Claim(0), &kind.members[0].0.to_string());

@@ -155,7 +155,11 @@ impl Replay {
             count => format!(" {count} moves no longer apply. The first few are: {listed}."),
         };
         let redirected = self.redirection.map_or(String::new(), |(from, to)| {
-            format!(" In the new run, {from} wasn't the leader at that point, so your request went to {to}.")
+            format!(
+                " In the new run, {} wasn't the leader at that point, so your request went to {}.",
+                self.recording.names().of(from),
+                self.recording.names().of(to)
+            )
         });
         cut_short + &redirected + &dropped
     }

@@ -2,7 +2,6 @@
 
 use std::ops::{Deref, DerefMut};
 
-use crate::model::name_processes;
 use crate::question::QuestionRef;
 use crate::session::message::Picture;
 use crate::session::response::Notice;
@@ -105,7 +104,6 @@ impl Stage<'_> {
         (next.guide, next.waiting) = (self.guide, std::mem::take(&mut self.waiting));
         self.run_changes.is_replaced = true;
         let previous = std::mem::replace(self.shown, next);
-        name_processes(self.recording().process_names());
         self.announce_playhead();
         previous
     }

@@ -131,13 +131,19 @@ pub fn setup_groups(shown: &Shown) -> Vec<GroupView> {
         let clock = plan.clocks.iter().find(|clock| clock.process == process);
         let (offset, drift) = clock.map_or((0, 0), |clock| (clock.offset, i64::from(clock.drift)));
         fields.push(number_field(
-            &format!("{process}'s clock offset"),
+            &format!("{}'s clock offset", shown.names().of(process)),
             "",
             FieldId::Offset(process),
             offset,
             MS_DECIMALS,
         ));
-        fields.push(number_field(&format!("{process}'s clock drift"), "", FieldId::Drift(process), drift, 0));
+        fields.push(number_field(
+            &format!("{}'s clock drift", shown.names().of(process)),
+            "",
+            FieldId::Drift(process),
+            drift,
+            0,
+        ));
     }
     groups.push(group(
         "Clocks",
@@ -189,7 +195,7 @@ pub fn single_link_fields(shown: &Shown) -> Vec<FieldView> {
     let mut fields = Vec::new();
     if plan.processes > MAX_TABLE_PROCESSES {
         let (from, to) = selected_link(shown).unwrap_or((ProcessId(0), ProcessId(0)));
-        let names = process_names(plan.processes);
+        let names = process_names(plan.processes, shown.names());
         fields.push(choice_field("Sender", "", FieldId::LinkFrom, names.clone(), from.index()));
         fields.push(choice_field("Receiver", "", FieldId::LinkTo, names, to.index()));
     }
@@ -209,7 +215,7 @@ pub fn single_link_fields(shown: &Shown) -> Vec<FieldView> {
     let control = FieldControl::Choice { options, chosen: chosen.to_owned() };
     let field_id = FieldId::Links(Some(link), LinkField::Preset);
     fields.push(FieldView {
-        name: format!("{} → {}", link.0, link.1),
+        name: format!("{} → {}", shown.names().of(link.0), shown.names().of(link.1)),
         meaning: "This direction only",
         knob: field_id,
         control,

@@ -129,7 +129,7 @@ fn entry_view(shown: &Shown, index: usize, state: &ScriptEntryStatus, event: Opt
     // An entry that only waits for its time is not reported as a problem.
     let is_reported =
         is_run_over || !matches!((state, entry.when), (ScriptEntryStatus::Waiting, When::At(_) | When::After(_)));
-    let trouble = script::trouble(state, is_run_over).filter(|_| is_reported).unwrap_or_default();
+    let trouble = script::trouble(state, is_run_over, shown.names()).filter(|_| is_reported).unwrap_or_default();
     ScriptEntryView {
         cue: index as u32,
         sentence: format!(

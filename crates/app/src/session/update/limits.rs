@@ -102,7 +102,8 @@ impl Session {
     }
 
     fn notify_process_idle(&mut self, process: ProcessId) {
-        self.stage().notify(format!("Orrery looked ahead and found no more steps to show for {process}."));
+        let text = format!("Orrery looked ahead and found no more steps to show for {}.", self.names().of(process));
+        self.stage().notify(text);
     }
 
     /// Seeks to the next or previous event of the process that `filter` accepts.
@@ -254,7 +255,7 @@ impl Shown {
     pub(in crate::session) fn known_to(&self, process: ProcessId, known: &KnownRun) -> Shown {
         let last = known.recording.last();
         let mut shown = self.with_recording(known.recording.clone(), last);
-        shown.run.title = format!("{process}'s view");
+        shown.run.title = format!("{}'s view", self.names().of(process));
         shown.view.looks.tracks = false;
         if let Some(active) = &mut shown.questions.active {
             active.renumber_events(|event| known.known_event_number(event), last);

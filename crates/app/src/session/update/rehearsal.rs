@@ -16,8 +16,6 @@ pub struct Rehearsal {
 
 impl Rehearsal {
     /// Opens a slide with the questions and lessons that `source` has loaded. The error says why that failed.
-    ///
-    /// Like any new session, this renames the processes in all texts.
     pub fn of(step: &LectureStep, source: &Session) -> Result<Rehearsal, String> {
         let mut session = Session::blank();
         session.drawer = Some(Drawer::default());

@@ -76,15 +76,20 @@ impl Session {
             if is_act && before.lens.is_some() {
                 let bad = self.feedback.notice.as_ref().is_some_and(|notice| notice.bad);
                 let text = match bad {
-                    true => format!("You can't do that now. To see why, leave {process}'s view and try again."),
+                    true => format!(
+                        "You can't do that now. To see why, leave {}'s view and try again.",
+                        self.names().of(process)
+                    ),
                     false => format!(
-                        "Done. You acted from outside the system, so {process} can only find out through messages."
+                        "Done. You acted from outside the system, so {} can only find out through messages.",
+                        self.names().of(process)
                     ),
                 };
                 self.feedback.notice = Some(Notice { text, bad });
             }
             if has_moved || before.lens != Some(process) {
-                self.feedback.spoken = format!("In {process}'s view: {}", self.visible().playhead_sentence());
+                self.feedback.spoken =
+                    format!("In {}'s view: {}", self.names().of(process), self.visible().playhead_sentence());
             }
         } else if has_moved && self.visible_past.is_some() {
             self.feedback.spoken = self.visible().playhead_sentence();

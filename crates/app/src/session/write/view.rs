@@ -232,7 +232,7 @@ fn shared_value_text(shown: &Shown, program: &Definition, property: u8) -> Optio
     let world = shown.world();
     let value = |process: ProcessId| {
         let variable = world.variables(process).into_iter().find(|variable| variable.name == name)?;
-        Some((process, variable.value.to_string()))
+        Some((process, variable.value.to_text(shown.names())))
     };
     let holders: Vec<(ProcessId, String)> = ProcessId::all(world.plan().processes).filter_map(value).collect();
     let holders: Vec<&(ProcessId, String)> = holders.iter().filter(|(_, value)| value != default_value).collect();
@@ -240,7 +240,7 @@ fn shared_value_text(shown: &Shown, program: &Definition, property: u8) -> Optio
     if holders.len() < 2 || holders.len() > MAX_NAMED_PROCESSES || holders.iter().any(|(_, other)| other != value) {
         return None;
     }
-    let names: Vec<String> = holders.iter().map(|(process, _)| process.to_string()).collect();
+    let names: Vec<String> = holders.iter().map(|(process, _)| shown.names().of(process).to_string()).collect();
     let quantifier = if names.len() == 2 { "both" } else { "all" };
     Some(format!("{} are {quantifier} {value}", listed(&names)))
 }
@@ -257,9 +257,9 @@ fn line_sentence(shown: &Shown, line: u16) -> String {
     }
     let at = |(process, times): &(ProcessId, usize)| match times {
         _ if *process == NO_PROCESS => "at the start".to_owned(),
-        1 => format!("once at {process}"),
-        2 => format!("twice at {process}"),
-        times => format!("{times} times at {process}"),
+        1 => format!("once at {}", shown.names().of(process)),
+        2 => format!("twice at {}", shown.names().of(process)),
+        times => format!("{times} times at {}", shown.names().of(process)),
     };
     let places = listed(&counts.iter().map(at).collect::<Vec<_>>());
     let limit = lines::search_limit(shown);
@@ -270,7 +270,9 @@ fn line_sentence(shown: &Shown, line: u16) -> String {
         0 => "This line has not run yet.".to_owned(),
         1 if counts[0].0 == NO_PROCESS => "This line ran at the start.".to_owned(),
         1 => format!("This line has run {places}{when}."),
-        _ if counts.len() == 1 => format!("This line has run {total} times{when}, all at {}.", counts[0].0),
+        _ if counts.len() == 1 => {
+            format!("This line has run {total} times{when}, all at {}.", shown.names().of(counts[0].0))
+        }
         _ => format!("This line has run {total} times{when}: {places}."),
     }
 }

@@ -12,6 +12,7 @@ use super::stages::{Bounds, Stage};
 use super::values::{self, Width};
 use crate::check::proof::{Exhausted, Proof};
 use crate::check::{Budget, SchedulingMode, UNLIMITED};
+use crate::model::ProcessNames;
 use crate::model::argument::Argument;
 use crate::model::words::counted;
 use crate::sim::World;
@@ -150,14 +151,14 @@ fn up_to(count: u8, one: &str, many: &str) -> String {
     format!("{prefix}{}", bound_text(count, one, many))
 }
 
-fn describe_values(argument: &Argument, tried: &[u32]) -> String {
+fn describe_values(argument: &Argument, tried: &[u32], names: ProcessNames<'_>) -> String {
     let name = &argument.name;
     let count = argument.count();
     match *tried {
-        [one] => format!("{name}={}", argument.text(one)),
+        [one] => format!("{name}={}", argument.text(one, names)),
         _ if tried.len() as u64 == count && argument.first_process.is_some() => format!("every {name}"),
         _ if tried.len() as u64 == count => format!("{name} {}..{}", argument.min, argument.max),
-        [one, other] => format!("{name}={} or {}", argument.text(one), argument.text(other)),
+        [one, other] => format!("{name}={} or {}", argument.text(one, names), argument.text(other, names)),
         _ => format!("{name}: {} of {} values", tried.len(), with_commas(count)),
     }
 }
@@ -179,7 +180,7 @@ impl Describer<'_> {
         let mut arguments = Vec::new();
         for (offer, kind) in (0..).zip(self.world.algorithm().offers()) {
             for (argument, tried) in values::argument_values(self.world, offer, width, self.rules) {
-                arguments.push((kind.name, describe_values(&argument, &tried), argument.name));
+                arguments.push((kind.name, describe_values(&argument, &tried, self.world.names()), argument.name));
             }
         }
 
@@ -283,7 +284,7 @@ impl Coverage {
             let place = on_line(line);
             coverage.partly.push(format!("the random draw{place} ({tried} of {} values)", with_commas(count)));
         }
-        coverage.not = world.with_names(|| not_explored(world, all_rules, explored, remarks));
+        coverage.not = not_explored(world, all_rules, explored, remarks);
         coverage
     }
 

@@ -144,7 +144,12 @@ fn name<'a>(world: &'a World, message: &InFlight) -> &'a str {
 }
 
 fn describe(world: &World, message: &InFlight) -> String {
-    format!("{} from {} to {}", name(world, message), message.id.from, message.id.to)
+    format!(
+        "{} from {} to {}",
+        name(world, message),
+        world.names().of(message.id.from),
+        world.names().of(message.id.to)
+    )
 }
 
 /// Says which messages are still on their way, since any of them may be the one whose delay matters.
@@ -234,13 +239,15 @@ impl Explanation<'_> {
         let restart = || drop(World::new(start.algorithm().clone(), start.plan().clone(), &mut Step::default()));
         let mut chosen = watch_choices(&mut { restart });
         let prescribed = start.plan().script.iter().filter_map(|entry| match entry.act.directive()? {
-            Directive::InitialDraw(process, DrawOutcome::Number(number)) => Some(format!("{process} draws {number}")),
+            Directive::InitialDraw(process, DrawOutcome::Number(number)) => {
+                Some(format!("{} draws {number}", start.names().of(process)))
+            }
             Directive::InitialDraw(process, DrawOutcome::DelayNumber(number)) => {
-                Some(format!("{process} draws {} for a delay", delay_text(number)))
+                Some(format!("{} draws {} for a delay", start.names().of(process), delay_text(number)))
             }
             Directive::InitialDraw(process, outcome) => {
                 let index = chosen.iter().position(|it| (it.0, it.1) == (process, outcome))?;
-                Some(format!("{process} chooses {}", chosen.remove(index).2))
+                Some(format!("{} chooses {}", start.names().of(process), chosen.remove(index).2))
             }
             _ => None,
         });
@@ -258,7 +265,7 @@ impl Explanation<'_> {
         for (process, draw) in draws {
             let element = if draw.kind == DrawKind::Choice { elements.next() } else { None };
             let deed = element.map_or("makes a random draw".to_owned(), |it| format!("happens to choose {it}"));
-            let sentence = format!("{process} {deed}{}.", on_line(draw.line));
+            let sentence = format!("{} {deed}{}.", self.start.names().of(process), on_line(draw.line));
             if self.draws.contains(&sentence) || self.draws.len() > MAX_LISTED_DRAWS {
                 continue;
             }
@@ -288,7 +295,7 @@ impl Explanation<'_> {
             return self.add(FreedomKind::Crash, format!("This run has {count} crashes{source}."), limit.as_deref());
         }
         let moment = if is_in_handler { " in the middle of a handler" } else { "" };
-        let what = format!("{process} crashes{moment}{source}.");
+        let what = format!("{} crashes{moment}{source}.", self.start.names().of(process));
         self.add_failure(FreedomKind::Crash, process, what, can_crash.then_some("no failures"));
     }
 
@@ -311,12 +318,16 @@ impl Explanation<'_> {
                     None,
                 ),
             },
-            Action::Directive(Directive::Draw(process, DrawOutcome::DelayNumber(number))) => {
-                self.add(FreedomKind::Draw, format!("{process} draws {} for a delay.", delay_text(*number)), None)
-            }
-            Action::Directive(Directive::Draw(process, DrawOutcome::DelayElement(_))) => {
-                self.add(FreedomKind::Draw, format!("The run includes a random choice of a delay by {process}."), None)
-            }
+            Action::Directive(Directive::Draw(process, DrawOutcome::DelayNumber(number))) => self.add(
+                FreedomKind::Draw,
+                format!("{} draws {} for a delay.", world.names().of(process), delay_text(*number)),
+                None,
+            ),
+            Action::Directive(Directive::Draw(process, DrawOutcome::DelayElement(_))) => self.add(
+                FreedomKind::Draw,
+                format!("The run includes a random choice of a delay by {}.", world.names().of(process)),
+                None,
+            ),
             Action::Directive(_) => {}
             Action::Deliver { message } => {
                 let Some(message) = world.message(*message) else { return };
@@ -362,7 +373,7 @@ impl Explanation<'_> {
                 self.add(FreedomKind::Forgery, format!("{} is forged.", described(*message)), None)
             }
             Action::Fault(Fault::Recover { process }) => {
-                let what = format!("{process} restarts with only the data on its disk.");
+                let what = format!("{} restarts with only the data on its disk.", world.names().of(process));
                 self.add_failure(
                     FreedomKind::Recovery,
                     *process,
@@ -371,7 +382,7 @@ impl Explanation<'_> {
                 );
             }
             Action::Fault(fault) => {
-                let cause = scripted(fault).filter(|cause| !self.freedoms.contains(cause));
+                let cause = scripted(fault, world.names()).filter(|cause| !self.freedoms.contains(cause));
                 self.freedoms.extend(cause);
             }
         }
@@ -386,7 +397,7 @@ impl Explanation<'_> {
         }
         let key = world.host(process).and_then(|host| world.algorithm().timer_key(&**host.state.as_ref()?, timer));
         let key = key.map_or_else(String::new, |key| format!("[{key}]"));
-        let fires = format!("{process}'s {}{key} timer fires", world.algorithm().timer_name(timer));
+        let fires = format!("{}'s {}{key} timer fires", world.names().of(process), world.algorithm().timer_name(timer));
         let what = match delayed_messages(world) {
             Some(delayed) => format!("{fires} while {delayed}"),
             None => format!("{fires} before a timer that is due earlier"),

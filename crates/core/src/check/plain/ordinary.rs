@@ -178,7 +178,7 @@ impl OrdinaryViolation {
         let plan = Plan::clone(start.plan());
         let script =
             if counterexample.pace == SchedulingMode::Free { script_so_far(&start) } else { plan.script.clone() };
-        let freedoms = start.with_names(|| freedoms(&start, &counterexample.schedule, rules));
+        let freedoms = freedoms(&start, &counterexample.schedule, rules);
         Finding { property, is_violation, plan, script, start, counterexample, freedoms, scenario }
     }
 }

@@ -4,8 +4,8 @@ use super::freedoms::{Freedom, FreedomKind};
 use super::subject::start_world;
 use super::trace::{Finding, replays};
 use crate::faults::Fault;
-use crate::model::ProcessId;
 use crate::model::words::listed;
+use crate::model::{ProcessId, ProcessNames};
 use crate::sim::directive::wait_text;
 use crate::sim::{Action, Plan, ScriptEntryStatus};
 
@@ -26,13 +26,13 @@ pub(super) fn needed_setup(finding: &Finding) -> Vec<Freedom> {
         let entry = plan.script.remove(index);
         if !is_enough(&plan) {
             plan.script.insert(index, entry);
-            needed.extend(start.with_names(|| scripted(fault)));
+            needed.extend(scripted(fault, finding.start.names()));
         }
     }
     for index in (0..plan.clocks.len()).rev() {
         let clock = plan.clocks.remove(index);
         if !is_enough(&plan) {
-            let process = start.with_names(|| clock.process.to_string());
+            let process = start.names().of(clock.process);
             needed.push(freedom(format!("The run's settings make {process}'s clock differ from the true time.")));
             plan.clocks.insert(index, clock);
         }
@@ -42,22 +42,22 @@ pub(super) fn needed_setup(finding: &Finding) -> Vec<Freedom> {
 }
 
 /// The freedom for a fault of a kind that only a script causes. The search's own kinds have their own explanations.
-pub(super) fn scripted(fault: &Fault) -> Option<Freedom> {
-    let names = |processes: &[ProcessId]| listed(&processes.iter().map(ProcessId::to_string).collect::<Vec<_>>());
+pub(super) fn scripted(fault: &Fault, names: ProcessNames<'_>) -> Option<Freedom> {
+    let all_of = |processes: &[ProcessId]| listed(&names.of_each(processes));
     let deed = match fault {
         Fault::StepClock { process, micros } => {
             let direction = if *micros < 0 { "back" } else { "ahead" };
-            format!("sets {process}'s clock {direction} by {}", wait_text(micros.unsigned_abs()))
+            format!("sets {}'s clock {direction} by {}", names.of(process), wait_text(micros.unsigned_abs()))
         }
-        Fault::SlewClock { process, .. } => format!("changes the rate of {process}'s clock"),
-        Fault::Slow { process, .. } => format!("changes {process}'s speed"),
-        Fault::Pause { process } => format!("pauses {process}"),
+        Fault::SlewClock { process, .. } => format!("changes the rate of {}'s clock", names.of(process)),
+        Fault::Slow { process, .. } => format!("changes {}'s speed", names.of(process)),
+        Fault::Pause { process } => format!("pauses {}", names.of(process)),
         Fault::Omit { process, send, receive } if (*send, *receive) != (0, 0) => {
-            format!("makes {process} omit messages")
+            format!("makes {} omit messages", names.of(process))
         }
-        Fault::Byzantine { processes, .. } => format!("makes {} Byzantine", names(processes)),
-        Fault::Cut { from, to, .. } => format!("cuts the link from {from} to {to}"),
-        Fault::Isolate { group } => format!("partitions {} from the other processes", names(group)),
+        Fault::Byzantine { processes, .. } => format!("makes {} Byzantine", all_of(processes)),
+        Fault::Cut { from, to, .. } => format!("cuts the link from {} to {}", names.of(from), names.of(to)),
+        Fault::Isolate { group } => format!("partitions {} from the other processes", all_of(group)),
         _ => return None,
     };
     Some(freedom(format!("The script {deed}.")))

@@ -147,7 +147,7 @@ fn in_settings(world: &World, rules: &Rules) -> Vec<String> {
 fn in_crashes(world: &World, rules: &Rules) -> Vec<String> {
     let mut phrases = Vec::new();
     if rules.actors.len() < world.hosts().len() {
-        let actors: Vec<String> = rules.actors.iter().map(ProcessId::to_string).collect();
+        let actors = world.names().of_each(&rules.actors);
         phrases
             .push(format!("requests and crashes at processes other than {}, except in random runs", listed(&actors)));
     }
@@ -235,7 +235,7 @@ fn may_loop(rules: &Rules) -> bool {
 fn in_progress(world: &World, rules: &Rules) -> Vec<String> {
     let mut phrases = Vec::new();
     let awaited = rules.awaited.iter().filter_map(|(process, offer)| {
-        Some(format!("{} at {process}", world.algorithm().offers().get(usize::from(*offer))?.name))
+        Some(format!("{} at {}", world.algorithm().offers().get(usize::from(*offer))?.name, world.names().of(process)))
     });
     let awaited: Vec<String> = awaited.collect();
     if !awaited.is_empty() {

@@ -465,7 +465,7 @@ impl Trace {
         let own_script = subject.plan.script.iter().filter(|entry| !is_directive(entry));
         let full_script = script.iter().filter(is_directive).chain(own_script).cloned().collect();
         let plan = Plan { script: full_script, ..Plan::clone(start.plan()) };
-        let mut freedoms = start.with_names(|| freedoms(&start, &schedule, rules));
+        let mut freedoms = freedoms(&start, &schedule, rules);
         freedoms.extend(slow_network(start.plan(), &subject.plan, &schedule));
         let (used, is_shortest) = self.budget;
         let shortest = (is_shortest && schedule.choices.len() <= self.moves.len()).then_some(used);

@@ -9,7 +9,7 @@ mod values;
 
 use super::output::Output;
 use super::{Datum, ErrorKind, LANGUAGE_VERSION, ProgramText, parse_definition};
-use crate::model::ProcessId;
+use crate::model::{ProcessId, ProcessNames};
 use support::{EXAMPLES, Process, first_request, handle};
 
 #[test]
@@ -35,10 +35,13 @@ fn effect_texts(process: &Process) -> Vec<String> {
         Output::SetTimer { timer, micros } => format!("timer {timer} in {micros}"),
         Output::CancelTimer { timer } => format!("cancel {timer}"),
         Output::Store(record) => {
-            format!("store {}", record.iter().map(|value| value.to_source(&[])).collect::<String>())
+            format!(
+                "store {}",
+                record.iter().map(|value| value.to_source(&[], ProcessNames::LETTERS)).collect::<String>()
+            )
         }
         Output::Indicate(indication) => format!("indicate {}", indication.kind),
-        Output::Answer(value) => format!("answer {}", value.to_source(&[])),
+        Output::Answer(value) => format!("answer {}", value.to_source(&[], ProcessNames::LETTERS)),
         other => format!("{other:?}"),
     };
     process.effects.iter().map(effect).collect()
@@ -167,7 +170,9 @@ on LOG(theirs):
     let mut process = Process::start(text).expect("it starts");
     process.request(&[]).expect("it ends");
     let sent = process.effects.iter().filter_map(|effect| match effect {
-        Output::Send { to: ProcessId(1), message, .. } => message.fields.first().map(|field| field.to_source(&[])),
+        Output::Send { to: ProcessId(1), message, .. } => {
+            message.fields.first().map(|field| field.to_source(&[], ProcessNames::LETTERS))
+        }
         _ => None,
     });
     assert_eq!(sent.collect::<Vec<_>>(), ["[]", "[1]"]);

@@ -125,6 +125,6 @@ impl Process {
     pub fn variable(&self, name: &str) -> String {
         let index = self.program.variable_names.iter().position(|variable| variable == name);
         let value = index.and_then(|index| self.variables.get(index));
-        value.map_or("?".to_owned(), |value| value.to_source(&self.program.symbol_names))
+        value.map_or("?".to_owned(), |value| value.to_source(&self.program.symbol_names, self.setup.names()))
     }
 }

@@ -107,8 +107,8 @@ impl Sessions {
                 Some((explanation, newer)) => self.explain(store, explanation, client, newer),
                 None => "no client has written that value".to_owned(),
             };
-            let row = describe_row(&store.program, key, value);
-            return Err(Rejection::Violated(format!("{client} reads {row}, but {reason}")));
+            let row = describe_row(&store.program, key, value, store.setup.names());
+            return Err(Rejection::Violated(format!("{} reads {row}, but {reason}", store.setup.names().of(client))));
         }
         self.explanations = kept;
         Ok(())
@@ -116,7 +116,9 @@ impl Sessions {
 
     /// Says how the write `newer` got into the client's causal past.
     fn explain(&self, store: &Store, explanation: &Explanation, client: ProcessId, newer: usize) -> String {
-        let row = |write: usize| describe_row(&store.program, &self.writes[write].key, &self.writes[write].value);
+        let row = |write: usize| {
+            describe_row(&store.program, &self.writes[write].key, &self.writes[write].value, store.setup.names())
+        };
         // Nothing else in the client's past follows the last such write, so the client has read or made it itself.
         let is_link =
             |write: &usize| explanation.past_of(client).has(*write) && explanation.write_pasts[*write].has(newer);
@@ -124,7 +126,11 @@ impl Sessions {
         let verb = if self.writes[link].client == client { "written" } else { "read" };
         let relation = match link == newer {
             true => "replaced that value".to_owned(),
-            false => format!("depends on the write of {} by {}", row(newer), self.writes[newer].client),
+            false => format!(
+                "depends on the write of {} by {}",
+                row(newer),
+                store.setup.names().of(self.writes[newer].client)
+            ),
         };
         format!("has already {verb} {}, which {relation}", row(link))
     }

@@ -22,10 +22,10 @@ use super::algorithm::ProgramAlgorithm;
 use super::process::{ProcessState, env_at, read_only};
 use super::referee::in_teachers_terms;
 use super::words::ProgramIndication;
-use crate::model::id::with_process_names;
-use crate::model::{ProcessId, StateHasher, Time};
+use crate::model::{ProcessId, ProcessNames, StateHasher, Time};
 use crate::program::client_store::{Guarantee, Verb};
 use crate::program::definition::Definition;
+use crate::program::setup::Setup;
 use crate::sim::client_monitor::{ClientEvent, ClientMonitor, ClientVerdict};
 use crate::sim::{DynAlgorithm, DynValue, Violation};
 
@@ -41,6 +41,7 @@ struct Store {
     guarantee: Guarantee,
     initial: Rows,
     program: Rc<Definition>,
+    setup: Setup,
 }
 
 #[derive(Clone, Hash)]
@@ -60,7 +61,7 @@ impl History {
     }
 
     fn record(&mut self, store: &Store, client: ProcessId, operation: Operation) -> Result<(), Rejection> {
-        operation.validate(client)?;
+        operation.validate(client, store.setup.names())?;
         match self {
             History::Transactions(transactions) => transactions.record(store, client, operation),
             History::Sessions(sessions) => sessions.record(store, client, &operation),
@@ -105,7 +106,8 @@ impl ProgramAlgorithm {
         let property = u8::try_from(program.properties.len() + 1).ok()?;
         let (initial, history) = (self.initial_rows(), History::new(guarantee));
         let (has_initial_rows, verdict) = (initial.is_some(), ClientVerdict::Holds);
-        let store = Rc::new(Store { guarantee, initial: initial.unwrap_or_default(), program });
+        let store =
+            Rc::new(Store { guarantee, initial: initial.unwrap_or_default(), program, setup: self.setup.clone() });
         let fingerprint = history.fingerprint(None);
         Some(Rc::new(Monitor {
             store,
@@ -140,8 +142,8 @@ fn operation_in(program: &Definition, indication: &dyn DynValue) -> Option<Opera
 }
 
 /// The words that follow a client's name if this indication reports an operation, such as “reads x = 1.”
-pub fn describe_report(program: &Definition, indication: &dyn DynValue) -> Option<String> {
-    Some(operation_in(program, indication)?.describe(program))
+pub fn describe_report(program: &Definition, indication: &dyn DynValue, names: ProcessNames<'_>) -> Option<String> {
+    Some(operation_in(program, indication)?.describe(program, names))
 }
 
 impl ClientMonitor for Monitor {
@@ -149,7 +151,7 @@ impl ClientMonitor for Monitor {
         self.property
     }
 
-    fn after(&self, algorithm: &dyn DynAlgorithm, event: &ClientEvent<'_>) -> Option<Rc<dyn ClientMonitor>> {
+    fn after(&self, _: &dyn DynAlgorithm, event: &ClientEvent<'_>) -> Option<Rc<dyn ClientMonitor>> {
         let (store, client) = (&*self.store, event.process);
         let mut operations = event.indications.iter().filter_map(|it| operation_in(&store.program, &**it)).peekable();
         let has_news = operations.peek().is_some() || event.is_byzantine || !self.has_initial_rows;
@@ -157,21 +159,19 @@ impl ClientMonitor for Monitor {
             return None;
         }
         let mut next = self.clone();
-        let outcome = with_process_names(algorithm.process_names().unwrap_or_default(), || {
-            if !self.has_initial_rows {
-                let sentence = "the initial value in “clients see” must be a map, such as {\"x\": 0}";
-                return Err(Rejection::Violated(sentence.to_owned()));
-            }
-            if event.is_byzantine {
-                return Err(Rejection::Undecided("client operations aren't checked once a process is Byzantine"));
-            }
+        let outcome = if !self.has_initial_rows {
+            let sentence = "the initial value in “clients see” must be a map, such as {\"x\": 0}";
+            Err(Rejection::Violated(sentence.to_owned()))
+        } else if event.is_byzantine {
+            Err(Rejection::Undecided("client operations aren't checked once a process is Byzantine"))
+        } else {
             operations.try_for_each(|operation| {
                 let verb = operation.verb;
                 next.history.record(store, client, operation)?;
                 next.has_judged_read |= next.history.has_just_judged_read(verb);
                 Ok(())
             })
-        });
+        };
         if let Err(rejection) = outcome {
             next.history = History::Closed;
             next.verdict = match rejection {

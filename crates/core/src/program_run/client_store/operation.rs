@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 
 use super::Rejection;
-use crate::model::{Map, ProcessId};
+use crate::model::{Map, ProcessId, ProcessNames};
 use crate::program::Datum;
 use crate::program::client_store::Verb;
 use crate::program::definition::Definition;
@@ -27,9 +27,10 @@ pub fn value_at<'a>(rows: &'a Rows, key: &Datum) -> &'a Datum {
 }
 
 /// “x = 1,” or “key 3 = 1” if the key is a number.
-pub fn describe_row(program: &Definition, key: &Datum, value: &Datum) -> String {
-    let (prefix, names) = (if matches!(key, Datum::Number(_)) { "key " } else { "" }, &program.symbol_names);
-    format!("{prefix}{} = {}", key.to_short_source(names), value.to_short_source(names))
+pub fn describe_row(program: &Definition, key: &Datum, value: &Datum, names: ProcessNames<'_>) -> String {
+    let prefix = if matches!(key, Datum::Number(_)) { "key " } else { "" };
+    let symbols = &program.symbol_names;
+    format!("{prefix}{} = {}", key.to_short_source(symbols, names), value.to_short_source(symbols, names))
 }
 
 #[derive(Clone, Debug, Hash)]
@@ -39,7 +40,7 @@ pub struct Operation {
 }
 
 impl Operation {
-    pub(super) fn validate(&self, client: ProcessId) -> Result<(), Rejection> {
+    pub(super) fn validate(&self, client: ProcessId, names: ProcessNames<'_>) -> Result<(), Rejection> {
         if self.values.iter().any(|value| value.size() > MAX_VALUE_SIZE) {
             return Err(Rejection::Undecided("a client reports a value with more than 256 items"));
         }
@@ -47,7 +48,7 @@ impl Operation {
             && (low.compare(high).is_none() || rows_of(found).is_none())
         {
             let advice = "expected two bounds that are comparable with “<”, followed by a map of the rows found";
-            return Err(Rejection::Violated(format!("{client} reports an invalid search; {advice}")));
+            return Err(Rejection::Violated(format!("{} reports an invalid search; {advice}", names.of(client))));
         }
         Ok(())
     }
@@ -75,11 +76,11 @@ impl Operation {
     }
 
     /// The operation in words that follow the client's name.
-    pub fn describe(&self, program: &Definition) -> String {
-        let text = |value: &Datum| value.to_short_source(&program.symbol_names);
+    pub fn describe(&self, program: &Definition, names: ProcessNames<'_>) -> String {
+        let text = |value: &Datum| value.to_short_source(&program.symbol_names, names);
         match (self.verb, &self.values[..]) {
-            (Verb::Read, [key, value]) => format!("reads {}", describe_row(program, key, value)),
-            (Verb::Write, [key, value]) => format!("writes {}", describe_row(program, key, value)),
+            (Verb::Read, [key, value]) => format!("reads {}", describe_row(program, key, value, names)),
+            (Verb::Write, [key, value]) => format!("writes {}", describe_row(program, key, value, names)),
             (Verb::Scan | Verb::Select, [low, high, found]) => {
                 let tested = if self.verb == Verb::Scan { "keys" } else { "values" };
                 format!("finds {} among the {tested} from {} to {}", text(found), text(low), text(high))

@@ -28,7 +28,8 @@ fn map(table: Table) -> Datum {
 
 /// The history after these reports, or the position of the first one that is rejected.
 fn monitor(guarantee: Guarantee, reports: &[Report]) -> Result<History, (usize, Rejection)> {
-    let store = Store { guarantee, initial: rows_of(&map(INITIAL)).unwrap(), program: Rc::default() };
+    let store =
+        Store { guarantee, initial: rows_of(&map(INITIAL)).unwrap(), program: Rc::default(), setup: Setup::default() };
     let mut history = History::new(guarantee);
     for (position, &Report { client, verb, key, table }) in reports.iter().enumerate() {
         let values = match verb {

@@ -62,12 +62,12 @@ impl Transactions {
                 open
             }
             _ => {
-                let action = operation.describe(&store.program);
+                let action = operation.describe(&store.program, store.setup.names());
                 let problem = match is_in_doubt {
                     true => "after asking to commit; put “indicate try_commit” after the last operation",
                     false => "outside a transaction; start one with “indicate begin”",
                 };
-                return Err(Rejection::Violated(format!("{client} {action} {problem}")));
+                return Err(Rejection::Violated(format!("{} {action} {problem}", store.setup.names().of(client))));
             }
         };
         self.open.insert(client, Rc::new(transaction));
@@ -119,11 +119,20 @@ fn explain(store: &Store, candidates: &[Rc<Transaction>], other_orders: &str) ->
         }
     }
     let Some((client, read, right)) = wrong else { return other_orders.to_owned() };
-    let (action, right) = (read.describe(&store.program), right.to_short_source(&store.program.symbol_names));
+    let (action, right) = (
+        read.describe(&store.program, store.setup.names()),
+        right.to_short_source(&store.program.symbol_names, store.setup.names()),
+    );
     let is_source = |operation: &Operation| operation.verb == Verb::Write && operation.values == read.values;
     let is_written = candidates.iter().any(|transaction| transaction.operations.iter().any(is_source));
     if matches!(&read.values[..], [key, value] if !is_written && value_at(&store.initial, key) != value) {
-        return format!("{client} {action} and commits, but no committed transaction wrote that value");
+        return format!(
+            "{} {action} and commits, but no committed transaction wrote that value",
+            store.setup.names().of(client)
+        );
     }
-    format!("{client} {action}, but running the transactions in commit order gives {right}, and {other_orders}")
+    format!(
+        "{} {action}, but running the transactions in commit order gives {right}, and {other_orders}",
+        store.setup.names().of(client)
+    )
 }

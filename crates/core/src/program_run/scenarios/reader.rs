@@ -13,7 +13,6 @@ use super::{ProgramNames, ScenarioSource};
 use crate::faults::When;
 use crate::links::{DelayDistribution, LinkOverride, Network, PRESETS};
 use crate::model::compact_sort::compact_sort;
-use crate::model::id::with_process_names;
 use crate::model::{MILLISECOND, ProcessId};
 use crate::program::definition::ScenarioDeclaration;
 use crate::sim::act_words::{read_clock, read_per_thousand, read_process};
@@ -133,19 +132,17 @@ pub fn read(
     let mut scope = Scope { names: &source.names, algorithm, plan: scenario.plan.clone(), variables: Vec::new() };
     let mut questions = QuestionReader::default();
     let is_of_question = |statement: &&Statement<'_>| QUESTION_KEYWORDS.contains(&statement.keyword().0);
-    with_process_names(scope.algorithm.process_names().unwrap_or_default(), || {
-        for &statement in others.iter().filter(|statement| !is_of_question(statement)) {
-            let read = change_plan(&mut scenario, source, |scenario| read_with_names(scenario, &scope, statement));
-            report(statement.line, read);
+    for &statement in others.iter().filter(|statement| !is_of_question(statement)) {
+        let read = change_plan(&mut scenario, source, |scenario| read_with_names(scenario, &scope, statement));
+        report(statement.line, read);
+    }
+    for (index, &statement) in others.iter().filter(is_of_question).enumerate() {
+        if index == 0 {
+            let declared = source.names.variables.clone();
+            scope.variables = declared.unwrap_or_else(|| scenario.variable_names(scope.algorithm.clone()));
         }
-        for (index, &statement) in others.iter().filter(is_of_question).enumerate() {
-            if index == 0 {
-                let declared = source.names.variables.clone();
-                scope.variables = declared.unwrap_or_else(|| scenario.variable_names(scope.algorithm.clone()));
-            }
-            report(statement.line, questions.read(statement, &scope, &scenario));
-        }
-    });
+        report(statement.line, questions.read(statement, &scope, &scenario));
+    }
     scenario.questions = questions.finish(&scenario, &mut report);
     compact_sort(&mut errors, |(line, _)| *line);
     (scenario, errors.into_iter().map(|(line, problem)| ScenarioError { line, problem }).collect())

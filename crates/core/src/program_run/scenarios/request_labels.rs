@@ -2,6 +2,7 @@
 
 use super::error::{Parsed, ScenarioError, ScenarioProblem, exact_position, malformed};
 use super::statements::{Statement, first_word, quoted};
+use crate::model::ProcessNames;
 use crate::model::argument::Argument;
 use crate::sim::DynAlgorithm;
 use crate::sim::arguments::{arguments_of, only_argument};
@@ -83,10 +84,10 @@ impl RequestLabels {
     }
 
     /// A value of an argument as menus show it.
-    pub fn value_text(&self, argument: &Argument, value: u32) -> String {
+    pub fn value_text(&self, argument: &Argument, value: u32, names: ProcessNames<'_>) -> String {
         let index = value.wrapping_sub(argument.min) as usize;
         let name = self.names_of(argument).and_then(|values| values.names.get(index));
-        name.cloned().unwrap_or_else(|| argument.shown_text(value))
+        name.cloned().unwrap_or_else(|| argument.shown_text(value, names))
     }
 
     /// The label of a request with its arguments filled in, unless it has none. `typed` replaces a text's character.
@@ -96,7 +97,7 @@ impl RequestLabels {
         let mut label = String::new();
         while let Some((before, name, after)) = next_placeholder(rest) {
             let argument = arguments.iter().find(|argument| argument.name == name)?;
-            let value = self.value_text(argument, argument.value_in(number));
+            let value = self.value_text(argument, argument.value_in(number), algorithm.names());
             label += before;
             if self.names_of(argument).is_some_and(|values| values.is_text) {
                 label += &format!("“{}”", typed.unwrap_or(&value));

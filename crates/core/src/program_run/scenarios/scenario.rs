@@ -6,7 +6,6 @@ use super::error::{Parsed, ScenarioError, ScenarioProblem, malformed};
 use super::quantity::Quantity;
 use super::question_form::ScenarioQuestion;
 use crate::measures::{MeasuredRun, RunLimit, StopReason};
-use crate::model::id::with_process_names;
 use crate::model::{ProcessId, Time};
 use crate::sim::budget::Limit;
 use crate::sim::verdict::{RunVerdict, Skip, Undecided};
@@ -228,20 +227,12 @@ impl ProgramScenario {
 
     /// Runs the whole scenario, and compares the run with its script and its `expect` lines.
     pub fn verify(&self, algorithm: Rc<dyn DynAlgorithm>) -> ScenarioReport {
-        with_process_names(algorithm.process_names().unwrap_or_default(), || self.report(algorithm))
-    }
-
-    pub fn annotation_at(&self, event: u32) -> Option<&str> {
-        self.annotations.iter().find(|it| it.event == event).map(|it| it.text.as_str())
-    }
-
-    fn report(&self, algorithm: Rc<dyn DynAlgorithm>) -> ScenarioReport {
         let (run, world) = self.play(algorithm, self.limit());
         let cutoff = run.cutoff();
         let mut errors: Vec<ScenarioError> = self.unmet_outcome(&world, cutoff).into_iter().collect();
         for (status, &line) in world.script_status().into_iter().zip(&self.script_lines) {
             let why = match status {
-                ScriptEntryStatus::Refused { refusal, .. } => refusal.to_string(),
+                ScriptEntryStatus::Refused { refusal, .. } => refusal.to_text(world.names()),
                 ScriptEntryStatus::Waiting if cutoff.is_some() => continue,
                 ScriptEntryStatus::Waiting => "the run ends before the entry is due".to_owned(),
                 ScriptEntryStatus::Done => continue,
@@ -284,6 +275,10 @@ impl ProgramScenario {
             caveats,
             is_cut_short: cutoff.is_some(),
         }
+    }
+
+    pub fn annotation_at(&self, event: u32) -> Option<&str> {
+        self.annotations.iter().find(|it| it.event == event).map(|it| it.text.as_str())
     }
 
     /// Sentences about what an unfinished run hasn't reached, although its author may think that it has.

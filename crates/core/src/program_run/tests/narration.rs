@@ -2,7 +2,6 @@
 
 use super::Run;
 use crate::model::ProcessId;
-use crate::model::id::with_process_names;
 use crate::program_run::process::ProcessState;
 use crate::program_run::sayings::narration_of;
 use crate::sim::{CellItem, Narration, StateCell};
@@ -29,7 +28,7 @@ role Client * 2:
 fn said(run: &Run) -> Narration {
     let program = crate::program::resolve::parse_definition(TEXT).unwrap();
     let state = ProcessState::of_host(run.world.host(ProcessId(0)).unwrap()).unwrap();
-    with_process_names(run.world.algorithm().process_names().unwrap(), || narration_of(&program, state).unwrap())
+    narration_of(&program, state, run.world.names()).unwrap()
 }
 
 #[test]

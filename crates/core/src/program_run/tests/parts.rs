@@ -2,7 +2,6 @@
 
 use super::*;
 use crate::model::Time;
-use crate::model::id::with_process_names;
 use crate::model::process_parts::{Claim, NetworkLayout, PartForm, PartSymbol, PartsData};
 use crate::model::state_picture::PartStyle;
 use crate::sim::appearance::parts_of;
@@ -33,15 +32,7 @@ fn server_parts(lines: &str) -> PartsData {
 
 fn parts_at(run: &Run, process: u16) -> PartsData {
     let state = run.world.host(ProcessId(process)).unwrap().state.as_deref().unwrap();
-    let names = run.world.algorithm().process_names().unwrap();
-    with_process_names(names, || {
-        parts_of(
-            &**run.world.algorithm(),
-            state,
-            &LocalEnv { clock: Time(101_000), ..run.env(process) },
-            Some(&run.world),
-        )
-    })
+    parts_of(&**run.world.algorithm(), state, &LocalEnv { clock: Time(101_000), ..run.env(process) }, Some(&run.world))
 }
 
 fn texts(data: &PartsData) -> Vec<&str> {

@@ -30,7 +30,7 @@ always "small": Bank.total <= 500 and Shop[1].total == 1
 #[test]
 fn each_role_has_its_own_name_variables_and_handlers() {
     let run = Run::new(BANK, "1ms charge amount=7 at B; 1ms charge amount=600 at C").finished();
-    assert_eq!(*run.world.algorithm().process_names().unwrap(), ["Bank", "Shop 1", "Shop 2"]);
+    assert_eq!(run.world.names().0, ["Bank", "Shop 1", "Shop 2"]);
     assert_eq!([0, 1, 2].map(|process| run.value(process, "total")), ["7", "1", "2"]);
     assert_eq!([0, 1, 2].map(|it| run.value(it, "log")), ["[shared, bank]", "[shared, paid]", "[shared, refused]"]);
     assert!(run.world.violations().is_empty());
@@ -60,7 +60,7 @@ fn only_the_durable_variables_of_a_role_survive_a_crash() {
 #[test]
 fn the_role_with_a_range_takes_the_extra_processes() {
     let run = Run::with(BANK, "1ms charge amount=3 at P241", |plan| plan.processes(241)).finished();
-    assert_eq!(run.world.algorithm().process_names().unwrap()[240], "Shop 240");
+    assert_eq!(run.world.names().0[240], "Shop 240");
     assert_eq!((run.value(240, "log"), run.world.algorithm().card().processes.max), ("[shared, paid]".to_owned(), 241));
 }
 

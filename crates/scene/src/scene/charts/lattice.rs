@@ -1,7 +1,7 @@
 //! Lattice of the global states: one level for each further event, with the run's own path in bold.
 
 use crate::causality::{CausalOrder, CutLattice};
-use crate::model::ProcessId;
+use crate::model::{ProcessId, ProcessNames};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, HitShape, HitTarget, Stroke, Text};
 use crate::scene::draw::path::{Point, pt};
 use crate::scene::draw::text::{Font, FontTable, TextMeasure};
@@ -16,7 +16,13 @@ const MAX_LEVEL_HEIGHT: f32 = 420.0;
 
 /// Draws the lattice, levels from left to right. `path` has the indices of the cuts that the run went through,
 /// `violating` those at which a property is violated. The hit target of a cut is a handle with its index.
-pub fn lattice(causal_order: &CausalOrder, lattice: &CutLattice, path: &[usize], violating: &[usize]) -> DisplayList {
+pub fn lattice(
+    causal_order: &CausalOrder,
+    lattice: &CutLattice,
+    path: &[usize],
+    violating: &[usize],
+    names: ProcessNames<'_>,
+) -> DisplayList {
     let max_level_size = (0..lattice.levels.len()).map(|level| lattice.level(level).len()).max().unwrap_or(1) as f32;
     let pitch = ROW_PITCH.min(MAX_LEVEL_HEIGHT / max_level_size);
     let height = 2.0 * MARGIN + pitch * (max_level_size - 1.0).max(1.0);
@@ -51,7 +57,7 @@ pub fn lattice(causal_order: &CausalOrder, lattice: &CutLattice, path: &[usize],
         list.hit(
             HitShape::Circle(*at, radius),
             HitTarget::Handle(index as u32),
-            describe_cut(causal_order, lattice, index, is_on_path, is_violated),
+            describe_cut(causal_order, lattice, index, is_on_path, is_violated, names),
         );
     }
     for (level, at) in lattice.levels.iter().map(|first| centres[*first]).enumerate() {
@@ -69,12 +75,13 @@ fn describe_cut(
     index: usize,
     is_on_path: bool,
     is_violated: bool,
+    names: ProcessNames<'_>,
 ) -> String {
     let (first, cut) = (&lattice.cuts[0], &lattice.cuts[index]);
     let last_step_text = |process: ProcessId| {
         let moved = cut.of(process) > first.of(process);
         let last = causal_order.nth_of(process, cut.of(process)).filter(|_| moved)?;
-        Some(format!("{process} at step {}", last.event))
+        Some(format!("{} at step {}", names.of(process), last.event))
     };
     let moved: Vec<String> = ProcessId::all(causal_order.processes()).filter_map(last_step_text).collect();
     let moved = match moved.is_empty() {

@@ -65,7 +65,9 @@ impl Conditions {
         const CUT_PREFIX: &str = "cut off from ";
         let cut_off_from = cover_cut_links(world);
         for process in ProcessId::all(world.plan().processes) {
-            let text = cut_off_from.get(&process).map(|others| format!("{CUT_PREFIX}{}", sentence::names(others)));
+            let text = cut_off_from
+                .get(&process)
+                .map(|others| format!("{CUT_PREFIX}{}", sentence::members(others, world.names())));
             let is_open =
                 |span: &Span| span.process == process && span.to.is_none() && Some(&span.words) == text.as_ref();
             if self.spans.iter().any(is_open) {

@@ -49,7 +49,7 @@ pub fn record_without(
     let process_count = recording.plan().processes;
     let start = recording.world_at(from);
     for process in ProcessId::all(process_count) {
-        builder.intern_process(&process.to_string());
+        builder.intern_process(&recording.names().of(process).to_string());
         let role = start.role(process).map_or("", |role| role.name);
         builder.run.processes[process.index()].role = role.to_owned();
     }

@@ -2,7 +2,7 @@
 
 use orrery_core::internal::{ProcessState, typed_stable_variables, typed_variables};
 
-use crate::model::Variable;
+use crate::model::{ProcessNames, Variable};
 use crate::sim::{Effect, flags};
 use crate::trace::ReplayedEvent;
 
@@ -18,7 +18,7 @@ pub struct CrashWrites {
 
 impl CrashWrites {
     /// Returns `None` unless the event ends in a crash and changes a durable variable.
-    pub fn of(ReplayedEvent { before, after, step }: &ReplayedEvent) -> Option<CrashWrites> {
+    pub fn of(ReplayedEvent { before, after, step }: &ReplayedEvent, names: ProcessNames<'_>) -> Option<CrashWrites> {
         let process = step.row.at_process().filter(|_| step.row.has(flags::CRASHED))?;
         let host = before.host(process)?;
         // Until its first write, a process has its initial values only in memory.
@@ -34,8 +34,8 @@ impl CrashWrites {
 
         // The memory of a busy process is ahead of its disk, so it doesn't show what the first write has changed.
         let is_ahead = host.stable.is_none() && ProcessState::of_host(host).is_some_and(|state| state.is_busy);
-        let saved = if is_ahead { Vec::new() } else { changes(&old, &new) };
-        let writes = CrashWrites { saved, lost: changes(&new, &intended.unwrap_or_default()) };
+        let saved = if is_ahead { Vec::new() } else { changes(&old, &new, names) };
+        let writes = CrashWrites { saved, lost: changes(&new, &intended.unwrap_or_default(), names) };
         (!writes.saved.is_empty() || !writes.lost.is_empty()).then_some(writes)
     }
 
@@ -48,9 +48,9 @@ impl CrashWrites {
     }
 }
 
-fn changes(old: &[Variable], new: &[Variable]) -> Vec<String> {
+fn changes(old: &[Variable], new: &[Variable], names: ProcessNames<'_>) -> Vec<String> {
     let is_known = |variable: &&Variable| old.iter().any(|it| it.name == variable.name && it.value == variable.value);
-    let text = |variable: &Variable| match variable.value.to_string() {
+    let text = |variable: &Variable| match variable.value.to_text(names) {
         value if value.chars().count() > MAX_VALUE_CHARS => format!("a new {}", variable.name),
         value => format!("{} = {value}", variable.name),
     };

@@ -1,9 +1,7 @@
 //! What the pictures and the text of a counterexample point out: the violation, the step that matters, the values of
 //! the messages, the client operations, and the deliveries that change nothing.
 
-use orrery_core::internal::{
-    Directive, RETRY, WayOut, is_graded_run, last_way_out, property_subject, wait_text, with_process_names,
-};
+use orrery_core::internal::{Directive, RETRY, WayOut, is_graded_run, last_way_out, property_subject, wait_text};
 
 use super::crash_writes::CrashWrites;
 use super::scene_input::SceneInput;
@@ -76,42 +74,40 @@ pub struct Incident {
 impl Incident {
     /// Examines the run up to the event `end`. Returns `None` unless a property is violated there.
     pub fn ending_at(recording: &Recording, end: u32) -> Option<Incident> {
-        with_process_names(recording.process_names(), || {
-            let world = recording.world_at(end);
-            let violated_here = |(property, status): (u8, PropertyStatus)| match status {
-                PropertyStatus::Broken { event, violation } if event == end => Some((property, violation.sentence)),
-                _ => None,
-            };
-            let safety = world.violations().iter().find(|violated| violated.event == end);
-            let safety = safety.map(|violated| (violated.property, violated.violation.sentence.clone()));
-            let (property, sentence) =
-                safety.or_else(|| (0..=u8::MAX).zip(world.property_statuses()).find_map(violated_here))?;
-            let info = recording.algorithm().properties().get(usize::from(property))?;
-            let liveness = (info.kind != PropertyKind::Always).then_some(property);
-            let subject = property_subject(&world, property).unwrap_or_default();
-            // If something fails to happen, a message that changes nothing may be the very reason. So in that case, a
-            // process is only left out if the property is known to be about others.
-            let matters = |process: ProcessId| match liveness {
-                Some(_) => subject.processes.is_empty() || subject.processes.contains(&process),
-                None => subject.has_cases && subject.processes.contains(&process),
-            };
-            let mut incident = Incident {
-                name: info.name.to_owned(),
-                sentence,
-                failure: Failure::Unsafe,
-                end,
-                wrong_step: None,
-                variables: subject.variables.clone(),
-                crashes: Vec::new(),
-                loop_start: None,
-                calls: Vec::new(),
-                idle: Vec::new(),
-                directives: Vec::new(),
-                fields: Vec::new(),
-            };
-            incident.examine(recording, liveness, &matters);
-            Some(incident)
-        })
+        let world = recording.world_at(end);
+        let violated_here = |(property, status): (u8, PropertyStatus)| match status {
+            PropertyStatus::Broken { event, violation } if event == end => Some((property, violation.sentence)),
+            _ => None,
+        };
+        let safety = world.violations().iter().find(|violated| violated.event == end);
+        let safety = safety.map(|violated| (violated.property, violated.violation.sentence.clone()));
+        let (property, sentence) =
+            safety.or_else(|| (0..=u8::MAX).zip(world.property_statuses()).find_map(violated_here))?;
+        let info = recording.algorithm().properties().get(usize::from(property))?;
+        let liveness = (info.kind != PropertyKind::Always).then_some(property);
+        let subject = property_subject(&world, property).unwrap_or_default();
+        // If something fails to happen, a message that changes nothing may be the very reason. So in that case, a
+        // process is only left out if the property is known to be about others.
+        let matters = |process: ProcessId| match liveness {
+            Some(_) => subject.processes.is_empty() || subject.processes.contains(&process),
+            None => subject.has_cases && subject.processes.contains(&process),
+        };
+        let mut incident = Incident {
+            name: info.name.to_owned(),
+            sentence,
+            failure: Failure::Unsafe,
+            end,
+            wrong_step: None,
+            variables: subject.variables.clone(),
+            crashes: Vec::new(),
+            loop_start: None,
+            calls: Vec::new(),
+            idle: Vec::new(),
+            directives: Vec::new(),
+            fields: Vec::new(),
+        };
+        incident.examine(recording, liveness, &matters);
+        Some(incident)
     }
 
     fn examine(&mut self, recording: &Recording, liveness: Option<u8>, matters: &dyn Fn(ProcessId) -> bool) {
@@ -145,7 +141,7 @@ impl Incident {
             }
             self.note_fields(&replayed.after, if event == first { 0 } else { row.first_sent });
             note_calls(&mut self.calls, recording, event, &replayed);
-            self.crashes.extend(CrashWrites::of(&replayed).map(|writes| (event, writes)));
+            self.crashes.extend(CrashWrites::of(&replayed, recording.names()).map(|writes| (event, writes)));
             quiet.extend((is_quiet(row, &replayed) && !matters(row.process) && !matters(row.peer)).then_some(event));
         }
         if let Some(property) = liveness {
@@ -203,7 +199,7 @@ impl Incident {
                 && message.serial >= first_serial
             {
                 let fields = world.algorithm().shown_fields(&*message.payload);
-                let fields = fields.iter().map(|(name, value)| format!("{name}={value}"));
+                let fields = fields.iter().map(|(name, value)| format!("{name}={}", value.to_text(world.names())));
                 self.fields.push((message.serial, fields.collect()));
             }
         }

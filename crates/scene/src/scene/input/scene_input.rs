@@ -9,7 +9,7 @@ use super::incident::Incident;
 use super::lane_order::LaneOrder;
 use super::time_scale::{TimeAxis, TimeScale};
 use super::timestamps::{TimestampCache, TimestampKind};
-use crate::model::{ProcessId, RoleStyle};
+use crate::model::{ProcessId, ProcessNames, RoleStyle};
 use crate::recorded::CountingRule;
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::draw::text::{Font, TextMeasure};
@@ -122,6 +122,10 @@ impl<'a> SceneInput<'a> {
         self.eyes.as_deref()
     }
 
+    pub fn names(&self) -> ProcessNames<'a> {
+        self.recording.names()
+    }
+
     /// Number of processes.
     pub fn process_count(&self) -> u16 {
         self.recording.plan().processes
@@ -230,7 +234,7 @@ impl DiagramGeometry {
         if view.vertical {
             return geometry;
         }
-        let (names, font) = (input.recording.process_names(), Font::LANE.scaled(input.scale));
+        let (names, font) = (input.names().0, Font::LANE.scaled(input.scale));
         geometry.with_name_width(names.iter().map(|name| input.measure.width(name, font)).fold(0.0, f32::max))
     }
 }

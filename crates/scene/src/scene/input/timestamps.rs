@@ -137,7 +137,7 @@ pub fn own_timestamp(recording: &Recording, event: u32) -> Option<Timestamp> {
 pub fn own_stamp(recording: &Recording, event: u32) -> Option<(TimestampKind, String)> {
     let process = recording.row(event)?.at_process()?;
     let text = match own_timestamp(recording, event)? {
-        Timestamp::Lamport(clock) => format!("({clock}, {process})"),
+        Timestamp::Lamport(clock) => format!("({clock}, {})", recording.names().of(process)),
         Timestamp::Vector(vector) => vector.to_string(),
         Timestamp::Hybrid(hybrid) => format!("({}, {})", Time(hybrid.latest), hybrid.count),
     };

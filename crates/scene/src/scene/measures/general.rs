@@ -2,11 +2,11 @@
 //!
 //! They are read from the worlds of about a hundred events, however long the run is.
 
-use orrery_core::internal::{Amount, with_process_names};
+use orrery_core::internal::Amount;
 
 use super::axis::ValueRange;
 use super::panels::{Curve, Form, Lane, MAX_DEFAULT_LANES, Panel, TimeCharts};
-use crate::model::{Map, ProcessId, RoleStyle, Set, Time};
+use crate::model::{Map, ProcessId, ProcessNames, RoleStyle, Set, Time};
 use crate::scene::draw::theme::Hue;
 use crate::scene::input::palette::Palette;
 use crate::scene::input::scene_input::SceneInput;
@@ -54,7 +54,7 @@ impl RunSamples {
             }
             previous = Some(event);
         }
-        let (panels, end) = (with_process_names(recording.process_names(), || self.panels(input)), input.world.now());
+        let (panels, end) = (self.panels(input), input.world.now());
         TimeCharts { bars: Vec::new(), panels, faults: Vec::new(), run_end: end, end: end.max(Time(1)) }
     }
 
@@ -63,7 +63,7 @@ impl RunSamples {
         let mut panels = vec![panel("Messages in flight", self.message_curves(input), Vec::new())];
         if algorithm.has_leader() {
             let now = self.0.get(&input.event).map_or(&[][..], |sample| &sample.leaders);
-            let names: Vec<String> = now.iter().take(MAX_DEFAULT_LANES).map(ProcessId::to_string).collect();
+            let names = input.names().of_each(now.iter().take(MAX_DEFAULT_LANES));
             let title = if names.is_empty() { "Leaders".to_owned() } else { format!("Leaders ({})", names.join(", ")) };
             panels.push(panel(&title, vec![self.count(Hue::Amber, |sample| sample.leaders.len())], Vec::new()));
         }
@@ -72,7 +72,9 @@ impl RunSamples {
             panels.push(panel("Waiting clients", vec![curve], Vec::new()));
         }
         let own = algorithm.charted().iter().enumerate();
-        panels.extend(own.map(|(index, name)| self.own_panel(input.process_count(), index, &capital(name))));
+        panels.extend(
+            own.map(|(index, name)| self.own_panel(input.process_count(), index, &capital(name), input.names())),
+        );
         panels
     }
 
@@ -103,12 +105,12 @@ impl RunSamples {
     }
 
     /// One of the algorithm's numbers: a lane for each process, or else the mean and the maximum.
-    fn own_panel(&self, count: u16, index: usize, title: &str) -> Panel {
+    fn own_panel(&self, count: u16, index: usize, title: &str, names: ProcessNames<'_>) -> Panel {
         let value = move |values: &Option<Vec<u32>>| values.as_ref()?.get(index).copied();
         if usize::from(count) <= MAX_DEFAULT_LANES {
             let lane = |process: ProcessId| {
                 let own = |sample: &Sample| value(sample.values.get(process.index())?).map(Amount::whole);
-                Lane { process, name: process.to_string(), curve: self.curve("", Hue::Blue, own) }
+                Lane { process, name: names.of(process).to_string(), curve: self.curve("", Hue::Blue, own) }
             };
             return panel(title, Vec::new(), ProcessId::all(count).map(lane).collect());
         }

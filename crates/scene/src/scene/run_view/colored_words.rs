@@ -1,7 +1,5 @@
 //! The words that have a color in the picture, so that a sentence can give them the same one.
 
-use orrery_core::internal::with_process_names;
-
 use super::network::parts::cast::{MAX_CARDS, PartsReader};
 use super::network::parts::look::hue_of;
 use super::outline::Outline;
@@ -36,8 +34,7 @@ pub fn colored_words(input: &SceneInput<'_>, outline: &Outline, has_fills: bool)
     let reader = PartsReader { input, outline };
     let processes = input.acting_process().into_iter().chain(ProcessId::all(input.process_count()).take(MAX_CARDS));
     for process in processes.filter(|_| has_fills) {
-        let fill =
-            with_process_names(recording.process_names(), || reader.shown(process, input.world.true_time(), false));
+        let fill = reader.shown(process, input.world.true_time(), false);
         let Some(fill) = fill.and_then(|data| data.fill) else { continue };
         let Some(color) = hue_of(&fill) else { continue };
         match words.iter().position(|(known, _)| *known == fill.text) {

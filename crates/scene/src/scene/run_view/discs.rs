@@ -9,7 +9,7 @@ use super::options::RunOptions;
 use super::rich_text::{Span, TextBlock};
 use super::sizes::Sizes;
 use super::table::model::{StateTable, TableRow};
-use crate::model::{ProcessId, Role, RoleStyle};
+use crate::model::{ProcessId, ProcessNames, Role, RoleStyle};
 use crate::scene::draw::display_list::{Anchor, Dash, DisplayList, Fill, Glyph, HitShape, HitTarget, Stroke, Text};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Point, Rect, pt};
@@ -66,7 +66,7 @@ pub(super) fn draw_processes(
         let (at, radius) = (geometry.point(geometry.now, across), geometry.disc_radius());
         let is_stale = is_stale(input, options, process);
         let role = if row.role.is_empty() { String::new() } else { format!(" ({})", row.role) };
-        let description = format!("process {process}{role}");
+        let description = format!("process {}{role}", input.names().of(process));
         let lane = geometry.band((0.0, geometry.now), across, geometry.pitch.min(44.0));
         list.hit(HitShape::Rect(lane), HitTarget::Lane(process.0), description.clone());
         draw_name_and_role(list, input, geometry, row, (across, is_stale));
@@ -155,7 +155,7 @@ fn draw_name_and_role(
         _ => Tone::Ink0,
     };
     let note = if is_stale { "stale" } else { &row.role_note };
-    let (role, name) = (geometry.role_text(&row.role, note, tone), row.process.to_string());
+    let (role, name) = (geometry.role_text(&row.role, note, tone), input.names().of(row.process).to_string());
     match (geometry.is_vertical(), geometry.name_width) {
         (true, _) if name.chars().count() > 3 => {
             let (font, name) =
@@ -237,7 +237,7 @@ pub fn counted_name(input: &SceneInput<'_>, role: Role, count: u16) -> String {
     let first = format!("{} 1", role.name);
     let is_noun = NOUN_ROLES.contains(&role.name)
         || role.name.starts_with(char::is_uppercase)
-            && ProcessId::all(input.process_count()).any(|process| process.to_string() == first);
+            && ProcessId::all(input.process_count()).any(|process| input.names().of(process).to_string() == first);
     let name = role.name.to_ascii_lowercase();
     match name.as_bytes() {
         _ if !is_noun => role.name.to_owned(),
@@ -292,7 +292,7 @@ pub fn draw_disc(
     };
     let (ground, ink) = if is_highlighted { (Tone::Selection, Tone::Ink0) } else { (ground, ink) };
     list.circle(at, radius, Some(Fill::Solid(ground)), Some(edge));
-    let name = abbreviation(process, input.process_count());
+    let name = abbreviation(process, input.process_count(), input.names());
     let font = Font::new((0.9 * radius).max(sizes.small().size)).weight(FontWeight::Id);
     let (font, name) = fit_name(input.measure, &name, font, if sizes.is_projector() { 1.9 } else { 1.55 } * radius);
     if radius >= 0.5 * font.size {
@@ -315,8 +315,8 @@ pub fn draw_disc(
 }
 
 /// A long name is written out at the start of its lane, so its disc gets only its initial, its number, or both.
-pub(super) fn abbreviation(process: ProcessId, process_count: u16) -> String {
-    let name = process.to_string();
+pub(super) fn abbreviation(process: ProcessId, process_count: u16, names: ProcessNames<'_>) -> String {
+    let name = names.of(process).to_string();
     // The part in parentheses tells “Store (East)” from “Store (West),” and “Store (S1)” from “Store (S2).”
     if let Some((_, addition)) = name.strip_suffix(')').and_then(|name| name.rsplit_once(" (")) {
         let sign = addition.chars().next_back().filter(char::is_ascii_digit).or(addition.chars().next());
@@ -332,7 +332,7 @@ pub(super) fn abbreviation(process: ProcessId, process_count: u16) -> String {
             let is_alike =
                 |other: String| other != name && other.starts_with(first) && other.chars().all(char::is_alphabetic);
             let is_ambiguous =
-                ProcessId::all(process_count.min(MAX_COMPARED)).map(|other| other.to_string()).any(is_alike);
+                ProcessId::all(process_count.min(MAX_COMPARED)).map(|other| names.of(other).to_string()).any(is_alike);
             [first].into_iter().chain(is_ambiguous.then_some(second)).collect()
         }
         [first, _, _, .., last] => [first, last].iter().collect(),

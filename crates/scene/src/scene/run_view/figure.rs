@@ -3,8 +3,6 @@
 //! The diagram stays in place while the reader steps through it. A step's layer fades what comes later, and adds the
 //! roles, the phases, and the state table of that moment.
 
-use orrery_core::internal::with_process_names;
-
 use super::geometry::{Geometry, MAX_LANES};
 use super::legend;
 use super::options::{Landmarks, RunOptions, Screen};
@@ -73,36 +71,32 @@ struct FigureLayout {
 impl<'a> Figure<'a> {
     /// Draws the figure with time running to the right.
     pub fn wide(&self, width: f32) -> FigurePictures {
-        with_process_names(self.recording.process_names(), || {
-            let (sizes, input) = (Sizes::of(Screen::Laptop), self.input(self.last_event()));
-            let lanes = input.lanes().len();
-            let rows = if lanes > MAX_LANES { 6.0 } else { lanes.max(1) as f32 };
-            let pitch = (300.0 / rows).clamp(48.0, 104.0).round();
-            let draw = |has_shape: bool, pitch: f32| {
-                self.draw(Screen::Laptop, has_shape, (width, sizes.header + rows * pitch + sizes.legend))
-            };
-            // A ring or a tree gives way to the columns that the author has asked for.
-            let has_network = lanes > MAX_LANES || input.world.shape(input.acting_process()).is_some();
-            let with_shape = has_network.then(|| draw(true, pitch)).filter(|drawn| self.is_complete(drawn));
-            let has_shape = with_shape.is_some();
-            let usual = with_shape.unwrap_or_else(|| draw(false, pitch));
-            let higher = usual.is_cut.then(|| draw(has_shape, pitch + 16.0)).filter(|drawn| !drawn.is_cut);
-            higher.unwrap_or(usual)
-        })
+        let (sizes, input) = (Sizes::of(Screen::Laptop), self.input(self.last_event()));
+        let lanes = input.lanes().len();
+        let rows = if lanes > MAX_LANES { 6.0 } else { lanes.max(1) as f32 };
+        let pitch = (300.0 / rows).clamp(48.0, 104.0).round();
+        let draw = |has_shape: bool, pitch: f32| {
+            self.draw(Screen::Laptop, has_shape, (width, sizes.header + rows * pitch + sizes.legend))
+        };
+        // A ring or a tree gives way to the columns that the author has asked for.
+        let has_network = lanes > MAX_LANES || input.world.shape(input.acting_process()).is_some();
+        let with_shape = has_network.then(|| draw(true, pitch)).filter(|drawn| self.is_complete(drawn));
+        let has_shape = with_shape.is_some();
+        let usual = with_shape.unwrap_or_else(|| draw(false, pitch));
+        let higher = usual.is_cut.then(|| draw(has_shape, pitch + 16.0)).filter(|drawn| !drawn.is_cut);
+        higher.unwrap_or(usual)
     }
 
     /// Draws the figure with time running down. It gets wider than `width` if its lanes need that.
     pub fn narrow(&self, width: f32) -> FigurePictures {
-        with_process_names(self.recording.process_names(), || {
-            let (input, options) = (self.input(self.last_event()), self.options(Screen::Phone));
-            let roomy = |width: f32| Geometry::new(&input, self.outline, &options, false, (width, 6_000.0));
-            let (geometry, plan) = roomy(width - GUTTER);
-            let (geometry, _) = roomy(geometry.width.max(geometry.min_width(self.outline, &plan)));
-            let table = geometry.table.h;
-            let diagram = (0.42 * geometry.axis.distance(self.first_event) + 60.0).clamp(170.0, 560.0).max(0.6 * table);
-            let height = geometry.sizes.header + diagram + table + geometry.sizes.legend;
-            self.draw(Screen::Phone, false, (geometry.width, height.ceil() + 2.0))
-        })
+        let (input, options) = (self.input(self.last_event()), self.options(Screen::Phone));
+        let roomy = |width: f32| Geometry::new(&input, self.outline, &options, false, (width, 6_000.0));
+        let (geometry, plan) = roomy(width - GUTTER);
+        let (geometry, _) = roomy(geometry.width.max(geometry.min_width(self.outline, &plan)));
+        let table = geometry.table.h;
+        let diagram = (0.42 * geometry.axis.distance(self.first_event) + 60.0).clamp(170.0, 560.0).max(0.6 * table);
+        let height = geometry.sizes.header + diagram + table + geometry.sizes.legend;
+        self.draw(Screen::Phone, false, (geometry.width, height.ceil() + 2.0))
     }
 
     /// The drawn figure at any moment: after this event, at a time before the next one.
@@ -132,37 +126,35 @@ impl<'a> Figure<'a> {
 
     /// Draws one picture of this size for each step. Everything stays in its place, and what comes later is left out.
     pub fn slides(&self, landmarks: Landmarks, screen: Screen, size: (f32, f32)) -> Vec<DisplayList> {
-        with_process_names(self.recording.process_names(), || {
-            let input = self.input(self.last_event());
-            let options = RunOptions { landmarks, is_exported: true, ..self.options(screen) };
-            let (geometry, plan) = Geometry::new(&input, self.outline, &options, false, size);
-            let mut base = DisplayList::new(size.0, size.1);
-            base.fill_rect(Rect::new(0.0, 0.0, size.0, size.1), Fill::Solid(Tone::Panel));
-            base.fill_rect(geometry.past(), Fill::Solid(Tone::Canvas));
-            let (symbols, starts) = diagram::draw_noting_labels(&mut base, &input, self.outline, &options, &geometry);
-            let mut labels: Vec<_> =
-                starts.into_iter().rev().map(|(target, start)| (target, base.items.split_off(start))).collect();
-            labels.reverse();
-            let slide = |(index, event): (usize, &u32)| {
-                let (mut list, input) = (base.clone(), self.input(*event));
-                cover_later_events(&mut list, &input, &geometry);
-                // A message's label may be anywhere along its arrow, so it waits until the whole arrow is there.
-                let is_complete = |target: HitTarget| match target {
-                    HitTarget::Message(serial) if *event < self.last_event() => {
-                        self.recording.message(serial).is_some_and(|message| message.ended <= *event)
-                    }
-                    _ => self.first_step_with(target) <= index,
-                };
-                let shown = labels.iter().filter(|(target, _)| is_complete(*target));
-                list.items.extend(shown.flat_map(|(_, items)| items.iter().cloned()));
-                let (table, _) = draw_table(&mut list, &input, self.outline, &options, &geometry, &plan);
-                discs::draw(&mut list, &input, &options, &geometry, &table);
-                phases::draw(&mut list, &self.outline.drawn_phases(*event), &geometry, 0.0, true);
-                legend::draw(&mut list, symbols.clone(), (&table, &plan), &geometry);
-                list
+        let input = self.input(self.last_event());
+        let options = RunOptions { landmarks, is_exported: true, ..self.options(screen) };
+        let (geometry, plan) = Geometry::new(&input, self.outline, &options, false, size);
+        let mut base = DisplayList::new(size.0, size.1);
+        base.fill_rect(Rect::new(0.0, 0.0, size.0, size.1), Fill::Solid(Tone::Panel));
+        base.fill_rect(geometry.past(), Fill::Solid(Tone::Canvas));
+        let (symbols, starts) = diagram::draw_noting_labels(&mut base, &input, self.outline, &options, &geometry);
+        let mut labels: Vec<_> =
+            starts.into_iter().rev().map(|(target, start)| (target, base.items.split_off(start))).collect();
+        labels.reverse();
+        let slide = |(index, event): (usize, &u32)| {
+            let (mut list, input) = (base.clone(), self.input(*event));
+            cover_later_events(&mut list, &input, &geometry);
+            // A message's label may be anywhere along its arrow, so it waits until the whole arrow is there.
+            let is_complete = |target: HitTarget| match target {
+                HitTarget::Message(serial) if *event < self.last_event() => {
+                    self.recording.message(serial).is_some_and(|message| message.ended <= *event)
+                }
+                _ => self.first_step_with(target) <= index,
             };
-            self.steps.iter().enumerate().map(slide).collect()
-        })
+            let shown = labels.iter().filter(|(target, _)| is_complete(*target));
+            list.items.extend(shown.flat_map(|(_, items)| items.iter().cloned()));
+            let (table, _) = draw_table(&mut list, &input, self.outline, &options, &geometry, &plan);
+            discs::draw(&mut list, &input, &options, &geometry, &table);
+            phases::draw(&mut list, &self.outline.drawn_phases(*event), &geometry, 0.0, true);
+            legend::draw(&mut list, symbols.clone(), (&table, &plan), &geometry, self.recording.names());
+            list
+        };
+        self.steps.iter().enumerate().map(slide).collect()
     }
 
     fn is_complete(&self, drawn: &FigurePictures) -> bool {
@@ -207,7 +199,7 @@ impl<'a> Figure<'a> {
         let (mut steps, mut is_cut) = (Vec::new(), false);
         for index in 0..self.steps.len() {
             let (step, is_step_cut) = self.draw_layer(self.steps[index], 0.0, &options, (&geometry, &plan));
-            legend::add_new(&mut symbols, legend::table_symbols(&step.table, &plan, screen));
+            legend::add_new(&mut symbols, legend::table_symbols(&step.table, &plan, screen, self.recording.names()));
             is_cut |= is_step_cut;
             steps.push(step);
         }

@@ -9,7 +9,7 @@ use super::table::cells::PADDING;
 use super::table::model::wanted_columns;
 use super::table::plan::{Planner, TablePlan};
 use super::time_axis::{AxisPlanner, TimeAxis};
-use crate::model::{ProcessId, Time};
+use crate::model::{ProcessId, ProcessNames, Time};
 use crate::scene::draw::magnify::magnify_rect;
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontWeight};
@@ -167,7 +167,7 @@ impl Geometry {
         };
         let plan = match screen {
             Screen::Card => TablePlan::default(),
-            Screen::Phone => geometry.divide_vertically(&planner),
+            Screen::Phone => geometry.divide_vertically(&planner, input.names()),
             Screen::Laptop | Screen::Room => geometry.divide_horizontally(input, outline, options, &planner, has_shape),
         };
         (geometry, plan)
@@ -191,13 +191,17 @@ impl Geometry {
             .live_width
             .filter(|_| planner.is_live)
             .map(|width| (width * sizes.scale).min(options.table_share.unwrap_or(MAX_LIVE_SHARE) * self.width));
-        let plan = planner.beside(fixed.unwrap_or(room));
+        let plan = planner.beside(fixed.unwrap_or(room), input.names());
         self.now = (self.width - side - fixed.unwrap_or(plan.extent.min(room)) - overhang).round();
         self.table = Rect::new(self.now, 0.0, self.width - side - self.now, bottom);
         self.shape = has_shape.then(|| Rect::new(self.width - side + 8.0, 12.0, side - 16.0, (bottom - 24.0).max(1.0)));
         // Until the lanes have a start, roles are measured with their notes.
         self.plot = Rect::default();
-        let names = input.lanes().into_iter().take(128).map(|process| text_width(&process.to_string(), sizes.name()));
+        let names = input
+            .lanes()
+            .into_iter()
+            .take(128)
+            .map(|process| text_width(&input.names().of(process).to_string(), sizes.name()));
         let name_width = names.fold(0.0, f32::max);
         self.name_width = (name_width <= MAX_SHORT_NAME * sizes.scale).then_some(name_width);
         let widths = outline.samples.roles.iter().map(|(role, note)| self.role_text(role, note, Tone::Ink0).width());
@@ -215,10 +219,10 @@ impl Geometry {
         plan
     }
 
-    fn divide_vertically(&mut self, planner: &Planner<'_>) -> TablePlan {
+    fn divide_vertically(&mut self, planner: &Planner<'_>, names: ProcessNames<'_>) -> TablePlan {
         let (sizes, bottom) = (self.sizes, self.height - self.sizes.legend);
         let min_diagram = sizes.min_diagram.max(0.36 * (bottom - sizes.header));
-        let plan = planner.below(self.width, bottom - sizes.header - min_diagram - self.disc_radius());
+        let plan = planner.below(self.width, bottom - sizes.header - min_diagram - self.disc_radius(), names);
         self.now = (bottom - plan.extent - self.disc_radius()).max(sizes.header + 40.0).round();
         self.table = Rect::new(0.0, self.now, self.width, (bottom - self.now).max(1.0));
         self.plot = Rect::new(0.0, sizes.header, self.width, self.now - sizes.header);

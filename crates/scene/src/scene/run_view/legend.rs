@@ -12,6 +12,7 @@ use super::table::cells::discs_width;
 use super::table::model::StateTable;
 use super::table::plan::TablePlan;
 use super::table::strips::{ItemForm, is_committed, tint_of};
+use crate::model::ProcessNames;
 use crate::scene::draw::display_list::{Dash, DisplayList, DrawItem, Fill, Glyph, HitShape, HitTarget, Stroke};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Path, Point, Rect, pt, zigzag};
@@ -205,7 +206,7 @@ pub(super) fn draw_capsule(list: &mut DisplayList, area: Rect, shape: usize, fil
 }
 
 /// The symbols that the table shows.
-pub fn table_symbols(table: &StateTable, plan: &TablePlan, screen: Screen) -> Vec<Symbol> {
+pub fn table_symbols(table: &StateTable, plan: &TablePlan, screen: Screen, names: ProcessNames<'_>) -> Vec<Symbol> {
     let cells = || table.rows.iter().flat_map(|row| row.cells.iter().chain(row.pairs.iter().map(|(_, cell)| cell)));
     let crowded =
         plan.columns.iter().enumerate().filter(|(_, planned)| matches!(planned.strip, Some((ItemForm::Compact, ..))));
@@ -215,7 +216,7 @@ pub fn table_symbols(table: &StateTable, plan: &TablePlan, screen: Screen) -> Ve
     for (cell, planned) in table.rows.iter().flat_map(|row| row.cells.iter().zip(&plan.columns)) {
         if let StateCell::Quorum { needed, total, .. } = cell.content
             && screen == Screen::Laptop
-            && discs_width(cell, planned.extent).is_some()
+            && discs_width(cell, planned.extent, names).is_some()
         {
             is_awaited |= !cell.awaited.is_empty();
             has_threshold |= (1..total).contains(&needed);
@@ -273,9 +274,10 @@ pub fn draw(
     mut symbols: Vec<Symbol>,
     (table, plan): (&StateTable, &TablePlan),
     geometry: &Geometry,
+    names: ProcessNames<'_>,
 ) -> Vec<String> {
     add_new(&mut symbols, unexplained_violation(list).into_iter().collect());
-    add_new(&mut symbols, table_symbols(table, plan, geometry.screen));
+    add_new(&mut symbols, table_symbols(table, plan, geometry.screen, names));
     symbols.retain(|symbol| !geometry.is_live || *symbol != Symbol::ThisStep);
     // Next to a message that is called REPLY, the usual entry would read as a duplicate.
     let is_called_reply = |name: &String| name.eq_ignore_ascii_case("reply");

@@ -56,8 +56,6 @@ pub mod stacked;
 
 pub mod alone;
 
-use orrery_core::internal::with_process_names;
-
 use crate::scene::draw::display_list::{DisplayList, Fill, Stroke, Text};
 use crate::scene::draw::path::{Rect, pt};
 use crate::scene::draw::text::{Font, FontTable, FontWeight};
@@ -88,11 +86,9 @@ pub struct RunPicture {
 
 /// Draws the run up to the current step at this width and height. The outline must cover that step.
 pub fn run_view(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, size: (f32, f32)) -> RunPicture {
-    with_process_names(input.recording.process_names(), || {
-        let layout = Geometry::new(input, outline, options, false, size);
-        draw_around(input, outline, options, layout, size, &|list, geometry| {
-            diagram::draw(list, input, outline, options, geometry)
-        })
+    let layout = Geometry::new(input, outline, options, false, size);
+    draw_around(input, outline, options, layout, size, &|list, geometry| {
+        diagram::draw(list, input, outline, options, geometry)
     })
 }
 
@@ -130,7 +126,7 @@ fn draw_around(
         phases::switch_width(input, options),
         !options.has_switch,
     );
-    let legend = legend::draw(&mut list, symbols, (&table, &plan), &geometry);
+    let legend = legend::draw(&mut list, symbols, (&table, &plan), &geometry, input.names());
     list.line(pt(0.0, 0.5), pt(width, 0.5), Stroke::new(Tone::Hairline, 1.0));
     RunPicture { list, geometry, table, legend, min_width, is_cut }
 }
@@ -151,13 +147,13 @@ fn draw_table(
         return (table, false);
     }
     let is_cut = if geometry.is_vertical() {
-        table::below::draw(list, &table, plan, geometry)
+        table::below::draw(list, &table, plan, geometry, input.names())
     } else {
         let rows: Vec<f32> = geometry.lanes.iter().map(|(_, across)| *across).collect();
         let left = geometry.table.x + geometry.disc_radius() + 10.0 * geometry.sizes.scale;
         let frame =
             TableFrame { area: geometry.table, left, rows: &rows, pitch: geometry.pitch, sizes: geometry.sizes };
-        table::blocks::draw(list, &table, plan, &frame, &outline.samples)
+        table::blocks::draw(list, &table, plan, &frame, &outline.samples, input.names())
     };
     (table, is_cut)
 }

@@ -1,7 +1,5 @@
 //! Draws the state table at several moments side by side, as Figure 8 of the Raft paper does.
 
-use orrery_core::internal::with_process_names;
-
 use super::geometry::MAX_LANES;
 use super::legend::{self, Symbol};
 use super::options::Screen;
@@ -45,21 +43,18 @@ pub fn moments(
     let last = events.iter().copied().max().unwrap_or(0);
     let mut outline = Outline::of(recording, choice, last);
     let mut list = DisplayList::new(width, gap);
-    with_process_names(recording.process_names(), || {
-        let mut letters = 'a'..='z';
-        for line in events.chunks(per_line) {
-            let (top, mut height) = (list.height, 0.0_f32);
-            for ((event, letter), position) in line.iter().zip(&mut letters).zip(0u16..) {
-                outline.cover(recording, *event, last);
-                let caption = (letter, narration_in(recording, *event, is_counterexample).headline);
-                let panel =
-                    panel(&SceneInput::at(recording, *event, &FontTable), &outline, caption, panel_width, sizes);
-                height = height.max(panel.height);
-                list.place(panel, pt(gap + f32::from(position) * (panel_width + gap), top));
-            }
-            list.height += height + gap;
+    let mut letters = 'a'..='z';
+    for line in events.chunks(per_line) {
+        let (top, mut height) = (list.height, 0.0_f32);
+        for ((event, letter), position) in line.iter().zip(&mut letters).zip(0u16..) {
+            outline.cover(recording, *event, last);
+            let caption = (letter, narration_in(recording, *event, is_counterexample).headline);
+            let panel = panel(&SceneInput::at(recording, *event, &FontTable), &outline, caption, panel_width, sizes);
+            height = height.max(panel.height);
+            list.place(panel, pt(gap + f32::from(position) * (panel_width + gap), top));
         }
-    });
+        list.height += height + gap;
+    }
     list
 }
 
@@ -83,8 +78,7 @@ pub fn state_legend(panels: &[StatePanel], width: f32) -> DisplayList {
 
 /// Draws the state table at the moment of `input`, with rows that are `pitch` high.
 pub fn state_panel(input: &SceneInput<'_>, outline: &Outline, width: f32, pitch: f32) -> StatePanel {
-    let draw = || table_panel(input, outline, (width, pitch), Sizes::of(Screen::Laptop), true);
-    with_process_names(input.recording.process_names(), draw)
+    table_panel(input, outline, (width, pitch), Sizes::of(Screen::Laptop), true)
 }
 
 fn table_panel(
@@ -95,7 +89,7 @@ fn table_panel(
     names_roles: bool,
 ) -> StatePanel {
     let processes: Vec<ProcessId> = input.lanes().into_iter().take(2 * MAX_LANES).collect();
-    let names = processes.iter().map(|process| text_width(&process.to_string(), sizes.name()));
+    let names = processes.iter().map(|process| text_width(&input.names().of(process).to_string(), sizes.name()));
     let roles = outline.samples.roles.iter().map(|(role, _)| text_width(role, sizes.small()));
     let names = names.chain(roles.filter(|width| names_roles && *width <= MAX_ROLE_WIDTH));
     let left = 16.0 + names.fold(text_width("crashed", sizes.small()), f32::max).min(0.3 * width);
@@ -103,14 +97,15 @@ fn table_panel(
     let pairs = outline.samples.pairs.iter().collect();
     let plan =
         Planner { columns: &columns, pairs, mentioned: "log", max_columns: usize::MAX, is_live: false, pitch, sizes }
-            .beside(width - left);
+            .beside(width - left, input.names());
     let shown: Vec<StateColumn> = plan.columns.iter().map(|planned| planned.column).collect();
     let table = table_of(input, outline, &processes, &shown);
     let area = Rect::new(0.0, 0.0, width, sizes.header + pitch * processes.len() as f32);
     let rows: Vec<f32> = (0..processes.len()).map(|index| sizes.header + (index as f32 + 0.5) * pitch).collect();
     let mut list = DisplayList::new(width, area.h);
     list.fill_rect(area, Fill::Solid(Tone::Panel));
-    let is_cut = beside::draw(&mut list, &table, &plan, &TableFrame { area, left, rows: &rows, pitch, sizes });
+    let is_cut =
+        beside::draw(&mut list, &table, &plan, &TableFrame { area, left, rows: &rows, pitch, sizes }, input.names());
     for (row, middle) in table.rows.iter().zip(&rows) {
         let role = match input.world.style(row.process) {
             _ if row.is_down => Span::new("crashed", sizes.small(), Tone::TextHue(Hue::Red)),
@@ -121,11 +116,14 @@ fn table_panel(
             RoleStyle::Leader => Span::new("leader", sizes.small(), Tone::TextHue(Hue::Amber)),
             _ => Span::new("", sizes.small(), Tone::Ink1),
         };
-        let name = TextBlock::wrapped(&[Span::new(row.process.to_string(), sizes.name(), Tone::Ink0)], left - 12.0);
+        let name = TextBlock::wrapped(
+            &[Span::new(input.names().of(row.process).to_string(), sizes.name(), Tone::Ink0)],
+            left - 12.0,
+        );
         name.cut_to((left - 12.0, 0.0)).above(TextBlock::line([role])).draw_after(&mut list, pt(10.0, *middle));
     }
     let is_compact = plan.columns.iter().any(|planned| matches!(planned.strip, Some((ItemForm::Compact, ..))));
-    let symbols = legend::table_symbols(&table, &plan, Screen::Laptop);
+    let symbols = legend::table_symbols(&table, &plan, Screen::Laptop, input.names());
     StatePanel { list, table, is_cut, is_compact, symbols }
 }
 

@@ -6,8 +6,6 @@
 use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
-use orrery_core::internal::with_process_names;
-
 use super::key_steps::news_of;
 use super::network::parts::cast::Needs;
 use super::news::{News, ReadStep, Reporter};
@@ -172,11 +170,9 @@ impl Outline {
         }
         let reach = (self.first + MAX_READ_AT_ONCE).max(current + MAX_PAGE_EVENTS);
         let last = until.min(reach).max(current).min(recording.last());
-        with_process_names(recording.process_names(), || {
-            for (event, row) in recording.rows(self.first + self.steps.len() as u32, last) {
-                self.read(recording, event, row);
-            }
-        });
+        for (event, row) in recording.rows(self.first + self.steps.len() as u32, last) {
+            self.read(recording, event, row);
+        }
     }
 
     /// The phases at this event.
@@ -300,7 +296,12 @@ impl Outline {
             && !self.choice.is_live()
             && (event == moved || !is_routine && event <= moved + CONSEQUENCE_EVENTS)
         {
-            self.samples.add_changed(recording.algorithm().view_spec().columns, [before, after], event == moved);
+            self.samples.add_changed(
+                recording.algorithm().view_spec().columns,
+                [before, after],
+                event == moved,
+                recording.names(),
+            );
         }
         self.steps.push(StepNote { compared: narration.compared, ..step });
     }
@@ -341,7 +342,12 @@ impl Outline {
             let column = self.samples.columns[index].column;
             let Some(before) = before.as_ref().filter(|_| !column.counted_kinds.is_empty()) else { continue };
             let cell = match after {
-                Some(after) => kept_tally(recording, replayed, &column, [before.cell(&column), after.cell(&column)]),
+                Some(after) => kept_tally(
+                    recording,
+                    replayed,
+                    &column,
+                    [before.cell(&column, recording.names()), after.cell(&column, recording.names())],
+                ),
                 None => Some(StateCell::Blank),
             };
             if let Some(cell) = cell {

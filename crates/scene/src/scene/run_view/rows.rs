@@ -3,7 +3,7 @@
 use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
-use crate::model::{ProcessId, Time, Variable};
+use crate::model::{ProcessId, ProcessNames, Time, Variable};
 use crate::scene::words::short::short_duration;
 use crate::sim::{
     CellItem, ColumnStyle, DynAlgorithm, DynValue, HandlerEffects, HandlerEnv, Host, InFlight, LocalEnv, Plan,
@@ -137,13 +137,13 @@ impl Reading {
     }
 
     /// The cell in a column that isn't a timer's. It is blank in a row that has pairs instead.
-    pub fn cell(&self, column: &StateColumn) -> StateCell {
+    pub fn cell(&self, column: &StateColumn, names: ProcessNames<'_>) -> StateCell {
         let declared = self.row.cells.iter().find(|(name, _)| *name == column.name);
         match declared {
             _ if !self.row.pairs.is_empty() => StateCell::Blank,
             Some((_, cell)) => cell.clone(),
             None => match self.variable(column.name) {
-                Some(variable) => StateCell::of_variable(&variable.value, column.style),
+                Some(variable) => StateCell::of_variable(&variable.value, column.style, names),
                 None => StateCell::Blank,
             },
         }
@@ -155,7 +155,7 @@ impl Reading {
             (ColumnStyle::Timer(names), Some(host)) if self.row.pairs.is_empty() => {
                 timer_cell(world, host, names, world.now())
             }
-            _ => self.cell(column),
+            _ => self.cell(column, world.names()),
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use orrery_core::internal::{Directive, default_interval_ms, main_offer, with_process_names};
+use orrery_core::internal::{Directive, default_interval_ms, main_offer};
 
 use super::rows::Reading;
 use super::table::blocks::RoleSamples;
@@ -54,22 +54,20 @@ fn run(recording: &Recording, experiment: Option<&Rehearsal>, samples: &mut Samp
     let mut trial = Recording::new(algorithm.clone(), plan.clone(), Vec::new());
     samples.add_main_columns(algorithm.view_spec().columns);
 
-    with_process_names(recording.process_names(), || {
-        for process in ProcessId::all(plan.processes) {
-            sample(samples, None, trial.head(), process);
-        }
-        let first_fuel = algorithm.fuel_used();
-        let events = experiment.map_or(TRIAL_EVENTS, |it| it.ends_at.min(MAX_EXPERIMENT_EVENTS));
-        play(&mut trial, events, first_fuel, samples);
+    for process in ProcessId::all(plan.processes) {
+        sample(samples, None, trial.head(), process);
+    }
+    let first_fuel = algorithm.fuel_used();
+    let events = experiment.map_or(TRIAL_EVENTS, |it| it.ends_at.min(MAX_EXPERIMENT_EVENTS));
+    play(&mut trial, events, first_fuel, samples);
 
-        // Some columns stay empty until the user makes a request.
-        if let Some(offer) = main_offer(&**algorithm) {
-            let requests = Directive::AutomaticRequests { offer, interval_ms: default_interval_ms(&**algorithm, plan) };
-            if let Ok(mut busy) = trial.fork(trial.last(), &requests.action()) {
-                play(&mut busy, TRIAL_EVENTS, first_fuel, samples);
-            }
+    // Some columns stay empty until the user makes a request.
+    if let Some(offer) = main_offer(&**algorithm) {
+        let requests = Directive::AutomaticRequests { offer, interval_ms: default_interval_ms(&**algorithm, plan) };
+        if let Ok(mut busy) = trial.fork(trial.last(), &requests.action()) {
+            play(&mut busy, TRIAL_EVENTS, first_fuel, samples);
         }
-    });
+    }
     samples.fix();
 
     let has_ended = experiment.is_some_and(|it| it.ends_at == trial.last());

@@ -15,7 +15,7 @@ pub fn consequence(replayed: &ReplayedEvent) -> Option<String> {
     indicated.peek()?;
     let indicated = indicated.collect::<Vec<_>>().join(", ");
     let cause = quorum_reached(replayed, process).map_or(String::new(), |quorum| format!("{quorum}: "));
-    Some(format!("{cause}{process} {indicated}."))
+    Some(format!("{cause}{} {indicated}.", replayed.after.names().of(process)))
 }
 
 /// Outcome of any event in one short sentence, for a reader who knows the run up to `until`.
@@ -31,10 +31,14 @@ pub fn outcome(recording: &Recording, event: u32, until: u32) -> String {
     }
     if row.kind == EventKind::Recover {
         let disk = if super::telling::has_new_disk(recording, event) { " with an empty disk" } else { "" };
-        return format!("{process} recovers{disk}.");
+        return format!("{} recovers{disk}.", recording.names().of(process));
     }
     let indicated = indications(&replayed, |_| true).collect::<Vec<_>>().join(", ");
-    if indicated.is_empty() { sentence::event(recording, event) } else { format!("{process} {indicated}.") }
+    if indicated.is_empty() {
+        sentence::event(recording, event)
+    } else {
+        format!("{} {indicated}.", recording.names().of(process))
+    }
 }
 
 /// Indications of the process in this event: "leads term 1".
@@ -63,7 +67,9 @@ fn quorum_reached(replayed: &ReplayedEvent, process: ProcessId) -> Option<String
     let (label, have, total) = (&quorum.label, quorum.have, quorum.of);
     match label.split(' ').count() {
         1 if label.contains('=') => Some(format!("{label} is on {have} of the {total} processes")),
-        1 if label.ends_with('s') => Some(format!("{process} has {have} of {total} {label}")),
+        1 if label.ends_with('s') => {
+            Some(format!("{} has {have} of {total} {label}", replayed.after.names().of(process)))
+        }
         _ => None,
     }
 }
@@ -80,7 +86,7 @@ fn describe_crash(recording: &Recording, (event, until): (u32, u32), process: Pr
         world.host(process)?.state.as_ref().map(|state| algorithm.variables(&**state))
     });
     let (Some(before_crash), Some(after_recovery)) = (before_crash, after_recovery) else {
-        return format!("{process} crashes.");
+        return format!("{} crashes.", recording.names().of(process));
     };
     let is_empty = |value: &Value| matches!(value, Value::Nothing) || *value == Value::List(Vec::new());
     let forgotten = before_crash.iter().filter(|variable| {
@@ -89,7 +95,7 @@ fn describe_crash(recording: &Recording, (event, until): (u32, u32), process: Pr
     });
     let names: Vec<&str> = forgotten.map(|variable| variable.name).take(MAX_NAMED_VARIABLES).collect();
     match names.is_empty() {
-        true => format!("{process} crashes."),
-        false => format!("{process} crashes and loses {}.", names.join(" and ")),
+        true => format!("{} crashes.", recording.names().of(process)),
+        false => format!("{} crashes and loses {}.", recording.names().of(process), names.join(" and ")),
     }
 }

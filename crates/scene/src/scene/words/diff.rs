@@ -1,6 +1,6 @@
 //! Changes of a process's variables in a step, in words.
 
-use crate::model::{ProcessId, Value, Variable};
+use crate::model::{ProcessId, ProcessNames, Value, Variable};
 
 /// Greatest number of changed entries of a list that are told one by one.
 const MAX_CHANGED_ENTRIES: usize = 3;
@@ -20,14 +20,14 @@ pub enum ValueChange {
 }
 
 /// Difference of this value from the one before; `None` if they are equal.
-pub fn change(old: &Value, new: &Value) -> Option<ValueChange> {
+pub fn change(old: &Value, new: &Value, names: ProcessNames<'_>) -> Option<ValueChange> {
     if old == new {
         return None;
     }
     let difference = |all: &[ProcessId], excluded: &[ProcessId]| -> Vec<String> {
-        all.iter().filter(|one| !excluded.contains(one)).map(ToString::to_string).collect()
+        names.of_each(all.iter().filter(|one| !excluded.contains(one)))
     };
-    let texts = |values: &[Value]| -> Vec<String> { values.iter().map(ToString::to_string).collect() };
+    let texts = |values: &[Value]| -> Vec<String> { values.iter().map(|value| value.to_text(names)).collect() };
     Some(match (old, new) {
         (Value::Processes(old), Value::Processes(new)) => {
             ValueChange::Grown { more: difference(new, old), less: difference(old, new) }
@@ -39,19 +39,19 @@ pub fn change(old: &Value, new: &Value) -> Option<ValueChange> {
                 ValueChange::Grown { more: texts(&new[prefix_len..]), less: texts(&old[prefix_len..]) }
             } else if old.len() == new.len() && different().count() <= MAX_CHANGED_ENTRIES {
                 ValueChange::Entries(
-                    different().map(|(index, (old, new))| (index, old.to_string(), new.to_string())).collect(),
+                    different().map(|(index, (old, new))| (index, old.to_text(names), new.to_text(names))).collect(),
                 )
             } else {
-                replaced(&Value::List(old.clone()), &Value::List(new.clone()))
+                replaced(&Value::List(old.clone()), &Value::List(new.clone()), names)
             }
         }
-        _ => replaced(old, new),
+        _ => replaced(old, new, names),
     })
 }
 
-fn replaced(old: &Value, new: &Value) -> ValueChange {
+fn replaced(old: &Value, new: &Value, names: ProcessNames<'_>) -> ValueChange {
     let shorten = |value: &Value| {
-        let text = value.to_phrase();
+        let text = value.to_phrase(names);
         match text.char_indices().nth(MAX_VALUE_CHARS) {
             Some((end, _)) => format!("{}…", &text[..end]),
             None => text,
@@ -85,10 +85,10 @@ pub(in crate::scene) fn added_and_removed(change: &ValueChange) -> String {
 }
 
 /// Differences between a process's variables before a step and after it.
-pub fn changes(before: &[Variable], after: &[Variable]) -> Vec<(&'static str, ValueChange)> {
+pub fn changes(before: &[Variable], after: &[Variable], names: ProcessNames<'_>) -> Vec<(&'static str, ValueChange)> {
     let change_of = |now: &Variable| {
         let earlier = before.iter().find(|other| (other.name, other.layer) == (now.name, now.layer))?;
-        Some((now.name, change(&earlier.value, &now.value)?))
+        Some((now.name, change(&earlier.value, &now.value, names)?))
     };
     after.iter().filter_map(change_of).collect()
 }
@@ -98,7 +98,7 @@ mod tests {
     use super::*;
 
     fn describe(old: Value, new: Value) -> String {
-        change(&old, &new).map_or(String::new(), |change| sentence("v", &change))
+        change(&old, &new, ProcessNames::LETTERS).map_or(String::new(), |change| sentence("v", &change))
     }
 
     #[test]

@@ -1,15 +1,18 @@
 //! Exchanges of messages in words.
 
+use crate::model::ProcessNames;
 use crate::trace::{Exchange, ExchangePattern};
 
-pub fn exchange(exchange: &Exchange) -> String {
+pub fn exchange(exchange: &Exchange, names: ProcessNames<'_>) -> String {
     let Exchange { pattern, first, last, process, peer } = exchange;
     let until = if first == last { String::new() } else { format!(" by step {last}") };
     match (pattern, peer) {
         (ExchangePattern::Reply, Some(peer)) => {
-            format!("{process} sends a request to {peer} and gets the reply at step {last}.")
+            format!("{} sends a request to {} and gets the reply at step {last}.", names.of(process), names.of(peer))
         }
-        (ExchangePattern::Gather, _) => format!("{process} receives a message from every other process{until}."),
-        _ => format!("{process} sends a message to every other process{until}."),
+        (ExchangePattern::Gather, _) => {
+            format!("{} receives a message from every other process{until}.", names.of(process))
+        }
+        _ => format!("{} sends a message to every other process{until}.", names.of(process)),
     }
 }

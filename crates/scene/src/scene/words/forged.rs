@@ -45,7 +45,10 @@ pub(in crate::scene) fn lie_in(recording: &Recording, world: &World, row: &Messa
     let (mut original, mut forged) =
         differing_texts(&**algorithm, (&*original, kind), (&*message.payload, message.kind));
     if message.claims != row.id.from {
-        (original, forged) = (format!("{original} {}", row.id.from), format!("{forged} {}", message.claims));
+        (original, forged) = (
+            format!("{original} {}", recording.names().of(row.id.from)),
+            format!("{forged} {}", recording.names().of(message.claims)),
+        );
     }
     (original != forged).then(|| ForgedText { was: original.trim().to_owned(), is: forged.trim().to_owned() })
 }
@@ -65,7 +68,7 @@ fn differing_texts(
     let fields = [original, forged].map(|message| algorithm.fields(message.0));
     let only_in = |all: &[(&'static str, Value)], other: &[(&'static str, Value)]| {
         let differs = all.iter().filter(|field| !other.contains(field));
-        differs.map(|field| field.1.to_string()).collect::<Vec<_>>().join(" ")
+        differs.map(|field| field.1.to_text(algorithm.names())).collect::<Vec<_>>().join(" ")
     };
     (only_in(&fields[0], &fields[1]), only_in(&fields[1], &fields[0]))
 }

@@ -7,7 +7,7 @@ use super::sentence;
 use super::telling::{MAX_SENTENCE_CHARS, has_new_disk};
 use crate::faults::{ByzantineStrategy, Fault};
 use crate::links::CutPolicy;
-use crate::model::{IndicationKind, ProcessId};
+use crate::model::{IndicationKind, ProcessId, ProcessNames};
 use crate::scene::input::crash_writes::CrashWrites;
 use crate::sim::{Action, DynAlgorithm, EventKind, EventRow, NO_PROCESS, Narration, flags};
 use crate::trace::{Recording, ReplayedEvent};
@@ -86,9 +86,9 @@ pub(super) fn caption(recording: &Recording, event: u32, row: &EventRow) -> Stri
             _ => "partition",
         },
         EventKind::Heal if row.peer == NO_PROCESS => "network heals",
-        EventKind::Cut if row.peer.to_string().len() == 1 => {
+        EventKind::Cut if recording.names().of(row.peer).to_string().len() == 1 => {
             let is_one_way = matches!(recording.act(event), Some(Action::Fault(Fault::Cut { both: false, .. })));
-            return cut_caption(row.process, row.peer, !is_one_way);
+            return cut_caption(row.process, row.peer, !is_one_way, recording.names());
         }
         EventKind::Cut => "link cut",
         EventKind::Heal => "link restored",
@@ -111,8 +111,13 @@ pub(super) fn caption(recording: &Recording, event: u32, row: &EventRow) -> Stri
     caption.to_owned()
 }
 
-pub(in crate::scene) fn cut_caption(from: ProcessId, to: ProcessId, is_two_way: bool) -> String {
-    format!("link {from}{}{to} cut", if is_two_way { "–" } else { "→" })
+pub(in crate::scene) fn cut_caption(
+    from: ProcessId,
+    to: ProcessId,
+    is_two_way: bool,
+    names: ProcessNames<'_>,
+) -> String {
+    format!("link {}{}{} cut", names.of(from), if is_two_way { "–" } else { "→" }, names.of(to))
 }
 
 /// The directive that this event carries out, if any.
@@ -121,9 +126,9 @@ fn directive_of(recording: &Recording, event: u32) -> Option<Directive> {
 }
 
 /// "A, B, and C", or "7 processes".
-pub(crate) fn names(processes: &[ProcessId]) -> String {
+pub(crate) fn group_name(processes: &[ProcessId], names: ProcessNames<'_>) -> String {
     match processes.len() {
-        1..=MAX_NAMED => listed(&processes.iter().map(ProcessId::to_string).collect::<Vec<_>>()),
+        1..=MAX_NAMED => listed(&names.of_each(processes)),
         count => format!("{count} processes"),
     }
 }
@@ -134,35 +139,53 @@ fn process_fault(recording: &Recording, event: u32, row: &EventRow) -> Option<Na
     let by_user = row.has(flags::USER);
     let (headline, reason) = match row.kind {
         EventKind::Crash => (
-            if by_user { format!("You crash {process}.") } else { format!("{process} crashes.") },
+            if by_user {
+                format!("You crash {}.", recording.names().of(process))
+            } else {
+                format!("{} crashes.", recording.names().of(process))
+            },
             if has_disk { LOSES_MEMORY } else { LOSES_EVERYTHING },
         ),
-        EventKind::Recover if has_new_disk(recording, event) => {
-            (format!("{process} restarts with a new, empty disk."), "All of the data that it had stored is lost.")
-        }
+        EventKind::Recover if has_new_disk(recording, event) => (
+            format!("{} restarts with a new, empty disk.", recording.names().of(process)),
+            "All of the data that it had stored is lost.",
+        ),
         EventKind::Recover if has_disk => {
-            (format!("{process} recovers."), "It rebuilds its state from the data on its disk.")
+            (format!("{} recovers.", recording.names().of(process)), "It rebuilds its state from the data on its disk.")
         }
-        EventKind::Recover => (format!("{process} recovers."), "It had nothing on disk, so it starts from scratch."),
+        EventKind::Recover => (
+            format!("{} recovers.", recording.names().of(process)),
+            "It had nothing on disk, so it starts from scratch.",
+        ),
         EventKind::Pause => (
-            if by_user { format!("You pause {process}.") } else { format!("{process} pauses.") },
+            if by_user {
+                format!("You pause {}.", recording.names().of(process))
+            } else {
+                format!("{} pauses.", recording.names().of(process))
+            },
             "It keeps its state, but it doesn’t handle messages or timers until it resumes. The other \
              processes can’t tell a pause from a crash.",
         ),
-        EventKind::Resume => {
-            (format!("{process} resumes."), "It picks up where it left off and doesn’t know that it was paused.")
-        }
+        EventKind::Resume => (
+            format!("{} resumes.", recording.names().of(process)),
+            "It picks up where it left off and doesn’t know that it was paused.",
+        ),
         EventKind::Slow if matches!(recording.act(event), Some(Action::Fault(Fault::Slow { percent: 100, .. }))) => {
-            (format!("{process} returns to its normal speed."), "")
+            (format!("{} returns to its normal speed.", recording.names().of(process)), "")
         }
-        EventKind::Slow => {
-            (format!("{process} starts running at a different speed."), "Its timers also run at the new speed.")
-        }
-        EventKind::Clock => {
-            (format!("{process}’s clock {}.", clock_change(recording, event)), "The process doesn’t notice the change.")
-        }
+        EventKind::Slow => (
+            format!("{} starts running at a different speed.", recording.names().of(process)),
+            "Its timers also run at the new speed.",
+        ),
+        EventKind::Clock => (
+            format!("{}’s clock {}.", recording.names().of(process), clock_change(recording, event)),
+            "The process doesn’t notice the change.",
+        ),
         EventKind::CrashArmed => {
-            return Some(Narration::routine(format!("{process} is set to crash partway through a later step.")));
+            return Some(Narration::routine(format!(
+                "{} is set to crash partway through a later step.",
+                recording.names().of(process)
+            )));
         }
         _ => return None,
     };
@@ -184,7 +207,11 @@ fn message_fault(recording: &Recording, row: &EventRow) -> Option<Narration> {
     let (from, to, name) = (message.id.from, message.id.to, noun_of_kind(recording, message.kind));
     let (fate, reason) = match row.kind {
         EventKind::LostAtCrashed => {
-            return Some(Narration::routine(format!("{from}’s {name} to {to} is lost because {to} is down.")));
+            return Some(Narration::routine(format!(
+                "{}’s {name} to {to} is lost because {to} is down.",
+                recording.names().of(from),
+                to = recording.names().of(to)
+            )));
         }
         EventKind::Omitted => {
             ("is never handled", "This is an omission failure: the receiver is up, but it misses the message.")
@@ -203,7 +230,10 @@ fn message_fault(recording: &Recording, row: &EventRow) -> Option<Narration> {
         EventKind::Forge => ("is forged", "Its contents differ from what a correct process would have sent."),
         _ => return None,
     };
-    Some(Narration::new(format!("{from}’s {name} to {to} {fate}."), reason))
+    Some(Narration::new(
+        format!("{}’s {name} to {} {fate}.", recording.names().of(from), recording.names().of(to)),
+        reason,
+    ))
 }
 
 fn ignored(recording: &Recording, row: &EventRow, replayed: &ReplayedEvent) -> Option<Narration> {
@@ -212,10 +242,17 @@ fn ignored(recording: &Recording, row: &EventRow, replayed: &ReplayedEvent) -> O
         (EventKind::Deliver, Some(message)) => {
             let name = noun_of_kind(recording, message.kind);
             let copy = if message.id.copy > 0 { "a duplicate of " } else { "" };
-            format!("{process} ignores {copy}{}’s {name}.", message.id.from)
+            format!(
+                "{} ignores {copy}{}’s {name}.",
+                recording.names().of(process),
+                recording.names().of(message.id.from)
+            )
         }
-        (EventKind::Request, _) => format!("{process} rejects the request."),
-        (EventKind::Fire, _) if row.sent == 0 => format!("{process}’s timer expires, but {process} has nothing to do."),
+        (EventKind::Request, _) => format!("{} rejects the request.", recording.names().of(process)),
+        (EventKind::Fire, _) if row.sent == 0 => format!(
+            "{process}’s timer expires, but {process} has nothing to do.",
+            process = recording.names().of(process)
+        ),
         _ => return None,
     };
     let mut narration = Narration::routine(headline);
@@ -227,7 +264,7 @@ fn crash_in_handler(recording: &Recording, event: u32, row: &EventRow, replayed:
     let (process, sent) = (row.process, sentence::sent_by(recording, row));
     let when = match recording.message(row.message).filter(|_| row.kind == EventKind::Deliver) {
         Some(cause) => {
-            format!("while handling {}’s {}", cause.id.from, noun_of_kind(recording, cause.kind))
+            format!("while handling {}’s {}", recording.names().of(cause.id.from), noun_of_kind(recording, cause.kind))
         }
         None if row.kind == EventKind::Request => {
             format!("while handling the request “{}”", request_caption(recording, event))
@@ -235,12 +272,16 @@ fn crash_in_handler(recording: &Recording, event: u32, row: &EventRow, replayed:
         None => "in the middle of a step".to_owned(),
     };
     let with_disk = |reason: String| {
-        let longer = CrashWrites::of(replayed).map(|writes| format!("{reason} {}", writes.sentence()));
+        let longer =
+            CrashWrites::of(replayed, recording.names()).map(|writes| format!("{reason} {}", writes.sentence()));
         longer.filter(|longer| longer.chars().count() <= MAX_REASON_CHARS).unwrap_or(reason)
     };
     let Some(first) = sent.first() else {
         let reason = with_disk(format!("It crashes {when}, before it sends any messages."));
-        return Narration::new(format!("{process} crashes before it can send anything."), reason);
+        return Narration::new(
+            format!("{} crashes before it can send anything.", recording.names().of(process)),
+            reason,
+        );
     };
     let mut receivers: Vec<ProcessId> = sent.iter().map(|message| message.id.to).collect();
     compact_sort(&mut receivers, |item| *item);
@@ -253,7 +294,11 @@ fn crash_in_handler(recording: &Recording, event: u32, row: &EventRow, replayed:
         (false, _) => "messages".to_owned(),
     };
     Narration::new(
-        format!("{process} crashes right after sending {what} to {}.", names(&receivers)),
+        format!(
+            "{} crashes right after sending {what} to {}.",
+            recording.names().of(process),
+            group_name(&receivers, recording.names())
+        ),
         with_disk(format!(
             "It crashes {when}. The messages that it already sent can still arrive, but the rest are \
              never sent."
@@ -265,7 +310,10 @@ fn network_fault(recording: &Recording, event: u32) -> Option<Narration> {
     let Action::Fault(fault) = recording.act(event)? else { return None };
     let sides = |group: &[ProcessId]| {
         let all = ProcessId::all(recording.plan().processes);
-        (names(group), names(&all.filter(|process| !group.contains(process)).collect::<Vec<_>>()))
+        (
+            group_name(group, recording.names()),
+            group_name(&all.filter(|process| !group.contains(process)).collect::<Vec<_>>(), recording.names()),
+        )
     };
     let partition = |group: &[ProcessId]| {
         let ((near, far), rest) = (sides(group), usize::from(recording.plan().processes).saturating_sub(group.len()));
@@ -294,7 +342,8 @@ fn network_fault(recording: &Recording, event: u32) -> Option<Narration> {
             (format!("The network splits into {} groups.", groups.len()), reason)
         }
         Fault::Partition { groups, one_way: true, in_transit } => {
-            let (group, others) = (names(groups.first()?), names(groups.get(1)?));
+            let (group, others) =
+                (group_name(groups.first()?, recording.names()), group_name(groups.get(1)?, recording.names()));
             let outcome = if *in_transit == CutPolicy::Wait { "are held back" } else { "stop getting through" };
             (format!("Messages from {group} to {others} {outcome}."), one_way_reason)
         }
@@ -302,20 +351,32 @@ fn network_fault(recording: &Recording, event: u32) -> Option<Narration> {
         Fault::Partition { groups, in_transit, .. }
             if groups.concat().len() < usize::from(recording.plan().processes) =>
         {
-            let (near, far) = (names(groups.first()?), names(groups.get(1)?));
+            let (near, far) =
+                (group_name(groups.first()?, recording.names()), group_name(groups.get(1)?, recording.names()));
             (format!("The network separates {near} from {far}, but not from the others."), fate(in_transit))
         }
         Fault::Partition { groups, in_transit, .. } => (partition(groups.first()?), fate(in_transit)),
         Fault::Cut { from, to, both: true } => (
-            format!("The link between {from} and {to} fails."),
+            format!("The link between {} and {} fails.", recording.names().of(from), recording.names().of(to)),
             "Messages on this link are lost in both \
                 directions.",
         ),
-        Fault::Cut { from, to, both: false } => {
-            (format!("Messages from {from} to {to} stop getting through."), one_way_reason)
-        }
-        Fault::Heal { from, to, both: true } => (format!("The link between {from} and {to} works again."), ""),
-        Fault::Heal { from, to, both: false } => (format!("Messages from {from} to {to} get through again."), ""),
+        Fault::Cut { from, to, both: false } => (
+            format!(
+                "Messages from {} to {} stop getting through.",
+                recording.names().of(from),
+                recording.names().of(to)
+            ),
+            one_way_reason,
+        ),
+        Fault::Heal { from, to, both: true } => (
+            format!("The link between {} and {} works again.", recording.names().of(from), recording.names().of(to)),
+            "",
+        ),
+        Fault::Heal { from, to, both: false } => (
+            format!("Messages from {} to {} get through again.", recording.names().of(from), recording.names().of(to)),
+            "",
+        ),
         Fault::HealAll => {
             ("The network heals.".to_owned(), "All links work again, but messages that were lost stay lost.")
         }
@@ -326,7 +387,10 @@ fn network_fault(recording: &Recording, event: u32) -> Option<Narration> {
 
 fn byzantine_fault(recording: &Recording, event: u32) -> Option<Narration> {
     let Action::Fault(Fault::Byzantine { processes, to, strategy, .. }) = recording.act(event)? else { return None };
-    let (who, targets) = (names(processes), if to.is_empty() { "other processes".to_owned() } else { names(to) });
+    let (who, targets) = (
+        group_name(processes, recording.names()),
+        if to.is_empty() { "other processes".to_owned() } else { group_name(to, recording.names()) },
+    );
     let reason =
         "Byzantine processes don’t have to follow the algorithm, and correct processes don’t know who is faulty.";
     Some(match strategy {

@@ -53,5 +53,5 @@ fn opening_name(property: &str) -> String {
 pub fn last_crash(recording: &Recording, incident: &Incident) -> Option<String> {
     let (event, writes) = incident.crashes.last()?;
     let process = recording.row(*event)?.process;
-    Some(format!(" {process} crashes during step {event}. {}", writes.sentence()))
+    Some(format!(" {} crashes during step {event}. {}", recording.names().of(process), writes.sentence()))
 }

@@ -2,22 +2,30 @@
 
 use super::sentence;
 use crate::history::counted;
-use crate::model::{ProcessId, Time};
+use crate::model::{ProcessId, ProcessNames, Time};
 use crate::sim::World;
 use crate::trace::Viewpoint;
 
 /// Last news that one process has of another, and its age by the clock of the first.
-pub fn last_heard_sentence(viewpoint: &Viewpoint, other: ProcessId) -> String {
+pub fn last_heard_sentence(viewpoint: &Viewpoint, other: ProcessId, names: ProcessNames<'_>) -> String {
     let process = viewpoint.process;
-    let Some(heard) = viewpoint.last_heard(other) else { return format!("{process} hasn't heard from {other} yet.") };
+    let Some(heard) = viewpoint.last_heard(other) else {
+        return format!("{} hasn't heard from {} yet.", names.of(process), names.of(other));
+    };
     let count = counted(heard.events as usize, "event", "events");
     match heard.ago {
-        Some(0) => format!("{process} knows about {count} at {other}. The last update arrived just now."),
-        Some(ago) => format!(
-            "{process} knows about {count} at {other}. The last update arrived {} ago on {process}'s clock.",
-            Time(ago)
+        Some(0) => format!(
+            "{} knows about {count} at {}. The last update arrived just now.",
+            names.of(process),
+            names.of(other)
         ),
-        None => format!("{process} knows about {count} at {other}."),
+        Some(ago) => format!(
+            "{process} knows about {count} at {}. The last update arrived {} ago on {process}'s clock.",
+            names.of(other),
+            Time(ago),
+            process = names.of(process)
+        ),
+        None => format!("{} knows about {count} at {}.", names.of(process), names.of(other)),
     }
 }
 
@@ -43,12 +51,12 @@ pub(in crate::scene) fn news_note(viewpoint: &Viewpoint, other: ProcessId) -> St
 /// A process as a sentence, as far as it is known.
 pub fn known_status_line(viewpoint: &Viewpoint, world: &World, process: ProcessId) -> String {
     if viewpoint.never_heard_of(process) {
-        return last_heard_sentence(viewpoint, process);
+        return last_heard_sentence(viewpoint, process, world.names());
     }
-    let status = format!("{process}: {}", sentence::role_and_badge(world, process));
+    let status = format!("{}: {}", world.names().of(process), sentence::role_and_badge(world, process));
     if process == viewpoint.process {
         status
     } else {
-        format!("Last known status of {status}. {}", last_heard_sentence(viewpoint, process))
+        format!("Last known status of {status}. {}", last_heard_sentence(viewpoint, process, world.names()))
     }
 }

@@ -3,8 +3,8 @@
 use orrery_core::internal::compact_sort;
 
 use super::generic::{message_name, message_noun};
-use super::sentence::names;
-use crate::model::{ProcessId, ReplyVerdict};
+use super::sentence::members;
+use crate::model::{ProcessId, ProcessNames, ReplyVerdict};
 use crate::sim::DynAlgorithm;
 use crate::trace::{MessageRow, Recording};
 
@@ -107,15 +107,16 @@ fn describe_batch(recording: &Recording, batch: &[&MessageRow], contents: Option
         name(message_name(&**recording.algorithm(), first.kind), contents)
     };
     let to: Vec<ProcessId> = batch.iter().map(|message| message.id.to).collect();
-    with_receivers(&mention, &to)
+    with_receivers(&mention, &to, recording.names())
 }
 
 /// "VOTE: yes to D", "2 PROMISE messages to E".
-pub(super) fn with_receivers(name: &str, to: &[ProcessId]) -> String {
+pub(super) fn with_receivers(name: &str, to: &[ProcessId], names: ProcessNames<'_>) -> String {
     let mut distinct = to.to_vec();
     compact_sort(&mut distinct, |item| *item);
     distinct.dedup();
-    let receivers = if distinct.len() > 6 { format!("{} processes", distinct.len()) } else { names(&distinct) };
+    let receivers =
+        if distinct.len() > 6 { format!("{} processes", distinct.len()) } else { members(&distinct, names) };
     if distinct.len() == to.len() {
         format!("{name} to {receivers}")
     } else {
@@ -135,7 +136,10 @@ mod tests {
     fn contents_follow_the_name_and_replace_a_verdict_that_they_repeat() {
         assert_eq!(title_from("VOTE-REQ", "", Some(&contents("id", "2")), false), "VOTE-REQ(id=2)");
         let vote = title_from("VOTE", "yes", Some(&contents("vote", "yes")), false);
-        assert_eq!(with_receivers(&vote, &[ProcessId(0), ProcessId(2)]), "VOTE(vote=yes) to A, C");
+        assert_eq!(
+            with_receivers(&vote, &[ProcessId(0), ProcessId(2)], ProcessNames::LETTERS),
+            "VOTE(vote=yes) to A, C"
+        );
         assert_eq!(title_from("VOTE", "no", Some(&contents("vote", "False")), false), "VOTE(vote=False)");
     }
 

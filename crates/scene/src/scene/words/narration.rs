@@ -1,6 +1,6 @@
 //! Chooses the narration of a step: the algorithm's own, that of a violation, or a generic one.
 
-use orrery_core::internal::{arguments_of, with_process_names};
+use orrery_core::internal::arguments_of;
 
 use super::mentions::EventDetails;
 use super::telling::{MAX_SENTENCE_CHARS, has_new_disk, with_process_step};
@@ -33,9 +33,7 @@ pub fn narration_in(recording: &Recording, event: u32, is_counterexample: bool) 
         row.flags &= !flags::USER;
     }
     let is_move = row.has(flags::USER) && !is_counterexample;
-    with_process_names(recording.process_names(), || {
-        narrate_row(recording, event, &row, &recording.replayed(event), is_move).narration
-    })
+    narrate_row(recording, event, &row, &recording.replayed(event), is_move).narration
 }
 
 /// The plain sentence about an event, with the details that a recording doesn't keep.
@@ -170,12 +168,12 @@ fn with_violation(
             _ if is_stuck => "run ends",
             "" => VIOLATION_CAPTION,
             // The lane already names the process.
-            key => key.strip_prefix(&format!("{} ", replayed.step.row.process)).unwrap_or(key),
+            key => key.strip_prefix(&format!("{} ", recording.names().of(replayed.step.row.process))).unwrap_or(key),
         };
         caption.clone_into(&mut narration.caption);
         // Captions are in lowercase, except for names such as “B”, “AppendEntries”, and “Client 1”.
         let word = caption.split(' ').next().unwrap_or("");
-        let is_name = recording.process_names().iter().any(|name| name.split(' ').next() == Some(word));
+        let is_name = recording.names().0.iter().any(|name| name.split(' ').next() == Some(word));
         if word.len() > 1 && !is_name && word.bytes().skip(1).all(|letter| letter.is_ascii_lowercase()) {
             narration.caption[..1].make_ascii_lowercase();
         }
@@ -216,7 +214,8 @@ pub(super) fn request_caption(recording: &Recording, event: u32) -> String {
     let Some(kind) = recording.algorithm().offers().get(usize::from(*offer)) else { return String::new() };
     let arguments = arguments_of(&**recording.algorithm(), *offer);
     arguments.iter().enumerate().fold(kind.name.to_owned(), |caption, (index, named)| {
-        let (value, comma) = (named.shown_text(named.value_in(*argument)), if index > 0 { "," } else { "" });
+        let (value, comma) =
+            (named.shown_text(named.value_in(*argument), recording.names()), if index > 0 { "," } else { "" });
         match named.name.chars().count() {
             1 => format!("{caption}{comma} {}={value}", named.name),
             _ => format!("{caption}{comma} {value}"),

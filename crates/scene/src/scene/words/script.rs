@@ -1,7 +1,7 @@
 //! Entries of a fault script in words.
 
 use crate::faults::{EventPattern, EventPatternKind, When};
-use crate::model::{IndicationKind, ProcessId, Time};
+use crate::model::{IndicationKind, ProcessId, ProcessNames, Time};
 use crate::sim::{DynAlgorithm, ScriptEntryStatus};
 
 /// Time of a script entry: "at 120 ms", "once A sends AppendEntries for the 3rd time".
@@ -31,10 +31,12 @@ fn ordinal_suffix(number: u32) -> &'static str {
 }
 
 /// Reason why an entry of a script has not happened, if it has not.
-pub fn trouble(state: &ScriptEntryStatus, is_run_over: bool) -> Option<String> {
+pub fn trouble(state: &ScriptEntryStatus, is_run_over: bool, names: ProcessNames<'_>) -> Option<String> {
     match state {
         ScriptEntryStatus::Done => None,
-        ScriptEntryStatus::Refused { event, refusal } => Some(format!("rejected after event {event}: {refusal}")),
+        ScriptEntryStatus::Refused { event, refusal } => {
+            Some(format!("rejected after event {event}: {}", refusal.to_text(names)))
+        }
         ScriptEntryStatus::Waiting if is_run_over => Some("didn't happen before the run ended".to_owned()),
         ScriptEntryStatus::Waiting => Some("hasn't happened yet".to_owned()),
     }
@@ -42,14 +44,17 @@ pub fn trouble(state: &ScriptEntryStatus, is_run_over: bool) -> Option<String> {
 
 /// Event pattern as a clause: "B receives Vote from A".
 pub fn happening(algorithm: &dyn DynAlgorithm, pattern: &EventPattern) -> String {
-    let name =
-        |process: Option<ProcessId>, fallback: &str| process.map_or(fallback.to_owned(), |process| process.to_string());
+    let name = |process: Option<ProcessId>, fallback: &str| {
+        process.map_or(fallback.to_owned(), |process| algorithm.names().of(process).to_string())
+    };
     let who = name(pattern.process, "a process");
     let message = || match pattern.kind {
         Some(kind) => algorithm.kinds().get(usize::from(kind)).map_or("a message", |kind| kind.name),
         None => "a message",
     };
-    let peer = |preposition: &str| pattern.peer.map_or(String::new(), |peer| format!(" {preposition} {peer}"));
+    let peer = |preposition: &str| {
+        pattern.peer.map_or(String::new(), |peer| format!(" {preposition} {}", algorithm.names().of(peer)))
+    };
     match pattern.what {
         EventPatternKind::Sent => format!("{who} sends {}{}", message(), peer("to")),
         EventPatternKind::Delivered => format!("{who} receives {}{}", message(), peer("from")),

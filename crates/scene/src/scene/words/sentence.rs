@@ -7,7 +7,7 @@ use super::mentions::{self, EventDetails, describe_sends, name_with_verdict, wit
 use super::{knowledge, recorded};
 use crate::faults::{ByzantineStrategy, EffectFilter, Fault};
 use crate::links::CutPolicy;
-use crate::model::{IndicationKind, ProcessId};
+use crate::model::{IndicationKind, ProcessId, ProcessNames};
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::input::delivery;
 use crate::scene::input::scene_input::SceneInput;
@@ -31,10 +31,12 @@ pub(super) fn event_with_details(recording: &Recording, number: u32, details: &E
         }
         return with_full_stop(sentence);
     }
-    let who = row.process;
+    let who = recording.names().of(row.process);
     let sent = recording.message(row.message);
     let name = |row: &MessageRow| mentions::name(kind_name(recording, row), details.message.as_ref());
-    let name_and_ends = |row: &MessageRow| format!("{} from {} to {}", name(row), row.id.from, row.id.to);
+    let name_and_ends = |row: &MessageRow| {
+        format!("{} from {} to {}", name(row), recording.names().of(row.id.from), recording.names().of(row.id.to))
+    };
     let clause = match row.kind {
         EventKind::Start => "Every process starts".to_owned(),
         EventKind::Deliver => {
@@ -44,7 +46,7 @@ pub(super) fn event_with_details(recording: &Recording, number: u32, details: &E
                 _ => "receives and ignores",
             };
             let message = sent.map_or(String::new(), |sent| mentions::title(recording, sent, details.message.as_ref()));
-            format!("{who} {verb} {message} from {}{}", row.peer, forced_suffix(row))
+            format!("{who} {verb} {message} from {}{}", recording.names().of(row.peer), forced_suffix(row))
         }
         EventKind::Fire => {
             let key = details.timer_key.map_or_else(String::new, |key| format!("[{key}]"));
@@ -52,15 +54,15 @@ pub(super) fn event_with_details(recording: &Recording, number: u32, details: &E
         }
         EventKind::LostAtCrashed => {
             let message = sent.map_or(String::new(), name);
-            format!("{message} from {} is lost because {who} is down", row.peer)
+            format!("{message} from {} is lost because {who} is down", recording.names().of(row.peer))
         }
         EventKind::Corrupted => {
             let message = sent.map_or(String::new(), name);
-            format!("{message} from {} arrives corrupted, so {who} discards it", row.peer)
+            format!("{message} from {} arrives corrupted, so {who} discards it", recording.names().of(row.peer))
         }
         EventKind::Omitted => {
             let message = sent.map_or(String::new(), name);
-            format!("{who} misses {message} from {} because of an omission fault", row.peer)
+            format!("{who} misses {message} from {} because of an omission fault", recording.names().of(row.peer))
         }
         EventKind::Drop
         | EventKind::Hold
@@ -192,42 +194,42 @@ pub fn capital(text: &str) -> String {
 
 /// "B's election timer".
 pub fn timer(algorithm: &dyn DynAlgorithm, process: ProcessId, timer: u32) -> String {
-    format!("{process}'s {} timer", algorithm.timer_name(timer))
+    format!("{}'s {} timer", algorithm.names().of(process), algorithm.timer_name(timer))
 }
 
 /// Action as in [`action`], with both sides of a split network: "split the network: A, B | C, D, E".
 pub fn action_in_plan(algorithm: &dyn DynAlgorithm, plan: &Plan, action: &Action) -> String {
     match action {
-        Action::Fault(Fault::Isolate { group }) => split(group, plan.processes),
+        Action::Fault(Fault::Isolate { group }) => split(group, plan.processes, algorithm.names()),
         action => self::action(algorithm, action),
     }
 }
 
 /// Network split between this group and all others, in words.
-pub fn split(group: &[ProcessId], process_count: u16) -> String {
+pub fn split(group: &[ProcessId], process_count: u16, names: ProcessNames<'_>) -> String {
     let others: Vec<ProcessId> = ProcessId::all(process_count).filter(|other| !group.contains(other)).collect();
-    format!("split the network: {} | {}", describe_group(group), describe_group(&others))
+    format!("split the network: {} | {}", describe_group(group, names), describe_group(&others, names))
 }
 
 /// One side of a split network: the names of its processes, or their number if there are many.
-fn describe_group(group: &[ProcessId]) -> String {
-    if group.len() > 12 { format!("{} processes", group.len()) } else { names(group) }
+fn describe_group(group: &[ProcessId], names: ProcessNames<'_>) -> String {
+    if group.len() > 12 { format!("{} processes", group.len()) } else { members(group, names) }
 }
 
 /// Action as an imperative without a full stop: "crash A", "deliver A→B #1".
 pub fn action(algorithm: &dyn DynAlgorithm, action: &Action) -> String {
     match *action {
-        Action::Deliver { message } => format!("deliver {message}"),
+        Action::Deliver { message } => format!("deliver {}", message.to_text(algorithm.names())),
         Action::Fire { process, timer } => match algorithm.recorded() {
             Some(run) => recorded::next(run, process, timer),
             None => format!("fire {}", self::timer(algorithm, process, timer)),
         },
-        Action::Directive(directive) => directive.to_string(),
+        Action::Directive(directive) => directive.to_text(algorithm.names()),
         Action::Request { process, offer, argument } => {
             let Some(kind) = algorithm.offers().get(usize::from(offer)) else {
-                return format!("send a request to {process}");
+                return format!("send a request to {}", algorithm.names().of(process));
             };
-            format!("{}{} at {process}", kind.name, arguments_text(algorithm, offer, argument))
+            format!("{}{} at {}", kind.name, arguments_text(algorithm, offer, argument), algorithm.names().of(process))
         }
         Action::Fault(ref fault) => self::describe_fault(algorithm, fault),
     }
@@ -237,14 +239,14 @@ fn describe_fault(algorithm: &dyn DynAlgorithm, fault: &Fault) -> String {
     let both = |both: &bool| if *both { "between" } else { "from" };
     let conjunction = |both: &bool| if *both { "and" } else { "to" };
     match fault {
-        Fault::Crash { process } => format!("crash {process}"),
+        Fault::Crash { process } => format!("crash {}", algorithm.names().of(process)),
         Fault::CrashAfterSends { process, sends, kind } => {
             let kind = kind.and_then(|kind| algorithm.kinds().get(usize::from(kind)));
             let of = kind.map_or(String::new(), |kind| format!(" of {}", kind.name));
-            crash_after_text(*process, *sends, ["send", "sends"], &of)
+            crash_after_text(*process, *sends, ["send", "sends"], &of, algorithm.names())
         }
         Fault::CrashAfterEffects { process, count: 0, .. } => {
-            format!("crash {process} at the start of its next step")
+            format!("crash {} at the start of its next step", algorithm.names().of(process))
         }
         Fault::CrashAfterEffects { process, count, of } => {
             let (what, of) = match of {
@@ -253,59 +255,90 @@ fn describe_fault(algorithm: &dyn DynAlgorithm, fault: &Fault) -> String {
                 EffectFilter::Stores => (["write", "writes"], " to stable storage"),
                 EffectFilter::Indications => (["indication", "indications"], ""),
             };
-            crash_after_text(*process, *count, what, of)
+            crash_after_text(*process, *count, what, of, algorithm.names())
         }
-        Fault::Recover { process } => format!("recover {process}"),
-        Fault::NewDisk { process } => format!("recover {process} with a new disk"),
-        Fault::Pause { process } => format!("pause {process}"),
-        Fault::Resume { process } => format!("resume {process}"),
-        Fault::Slow { process, percent: 100 } => format!("run {process} at normal speed"),
-        Fault::Slow { process, percent } => format!("run {process} at {}% speed", 10_000 / percent.max(&1)),
-        Fault::StepClock { process, micros } => format!("set {process}'s clock {}", clock_step_text(*micros)),
-        Fault::SlewClock { process, ppm: 0 } => format!("run {process}'s clock at the correct rate"),
-        Fault::SlewClock { process, ppm } => format!("{process}'s clock runs {}", clock_rate_text(*ppm)),
-        Fault::Omit { process, send: 0, receive: 0 } => format!("{process} stops omitting messages"),
+        Fault::Recover { process } => format!("recover {}", algorithm.names().of(process)),
+        Fault::NewDisk { process } => format!("recover {} with a new disk", algorithm.names().of(process)),
+        Fault::Pause { process } => format!("pause {}", algorithm.names().of(process)),
+        Fault::Resume { process } => format!("resume {}", algorithm.names().of(process)),
+        Fault::Slow { process, percent: 100 } => format!("run {} at normal speed", algorithm.names().of(process)),
+        Fault::Slow { process, percent } => {
+            format!("run {} at {}% speed", algorithm.names().of(process), 10_000 / percent.max(&1))
+        }
+        Fault::StepClock { process, micros } => {
+            format!("set {}'s clock {}", algorithm.names().of(process), clock_step_text(*micros))
+        }
+        Fault::SlewClock { process, ppm: 0 } => {
+            format!("run {}'s clock at the correct rate", algorithm.names().of(process))
+        }
+        Fault::SlewClock { process, ppm } => {
+            format!("{}'s clock runs {}", algorithm.names().of(process), clock_rate_text(*ppm))
+        }
+        Fault::Omit { process, send: 0, receive: 0 } => {
+            format!("{} stops omitting messages", algorithm.names().of(process))
+        }
         Fault::Omit { process, send, receive } => {
             let amount = |of: u16| if of == 1000 { "any".to_owned() } else { percent(of) };
             let share = |what: &str, of: &u16| format!("{what} {} of its messages", amount(*of));
             let both = [("send", send), ("receive", receive)].into_iter().filter(|(_, of)| **of > 0);
             let both: Vec<String> = both.map(|(what, of)| share(what, of)).collect();
-            format!("{process} fails to {}", both.join(" and to "))
+            format!("{} fails to {}", algorithm.names().of(process), both.join(" and to "))
         }
         Fault::Byzantine { processes, to, kind, strategy } => {
             let what = kind.and_then(|kind| algorithm.kinds().get(usize::from(kind))).map(|kind| kind.name);
-            let to = if to.is_empty() { String::new() } else { format!(" toward {}", names(to)) };
+            let to = if to.is_empty() { String::new() } else { format!(" toward {}", members(to, algorithm.names())) };
             let only_kind = what.map_or(String::new(), |what| format!(", {what} only"));
             let how = match strategy {
-                ByzantineStrategy::Honest => return format!("make {} honest{to}{only_kind}", names(processes)),
+                ByzantineStrategy::Honest => {
+                    return format!("make {} honest{to}{only_kind}", members(processes, algorithm.names()));
+                }
                 ByzantineStrategy::Silent => "sends nothing".to_owned(),
                 ByzantineStrategy::Forge(forgery) => format!("forges messages ({})", forgery_name(algorithm, *forgery)),
-                ByzantineStrategy::Replay(of) => format!("replays the last message it sent to {of}"),
+                ByzantineStrategy::Replay(of) => {
+                    format!("replays the last message it sent to {}", algorithm.names().of(of))
+                }
                 ByzantineStrategy::Arbitrary => "sends arbitrary messages".to_owned(),
             };
-            format!("make {} Byzantine{to}: {how}{only_kind}", names(processes))
+            format!("make {} Byzantine{to}: {how}{only_kind}", members(processes, algorithm.names()))
         }
-        Fault::Impersonate { message, sender } => format!("make {message} appear to come from {sender}"),
-        Fault::Forge { message, forgery } => format!("forge {message} ({})", forgery_name(algorithm, *forgery)),
+        Fault::Impersonate { message, sender } => {
+            format!("make {} appear to come from {}", message.to_text(algorithm.names()), algorithm.names().of(sender))
+        }
+        Fault::Forge { message, forgery } => {
+            format!("forge {} ({})", message.to_text(algorithm.names()), forgery_name(algorithm, *forgery))
+        }
         Fault::Cut { from, to, both: is_both } => {
-            format!("cut the link {} {from} {} {to}", both(is_both), conjunction(is_both))
+            format!(
+                "cut the link {} {} {} {}",
+                both(is_both),
+                algorithm.names().of(from),
+                conjunction(is_both),
+                algorithm.names().of(to)
+            )
         }
         Fault::Heal { from, to, both: is_both } => {
-            format!("heal the link {} {from} {} {to}", both(is_both), conjunction(is_both))
+            format!(
+                "heal the link {} {} {} {}",
+                both(is_both),
+                algorithm.names().of(from),
+                conjunction(is_both),
+                algorithm.names().of(to)
+            )
         }
         Fault::Isolate { group } => {
-            format!("split the network: {} | all others", describe_group(group))
+            format!("split the network: {} | all others", describe_group(group, algorithm.names()))
         }
         Fault::HealAll => "heal every link".to_owned(),
-        Fault::Drop { message } => format!("drop {message}"),
-        Fault::Hold { message } => format!("hold {message}"),
-        Fault::Release { message } => format!("release {message}"),
-        Fault::Delay { message, micros } => format!("delay {message} by {}", crate::model::Time(*micros)),
-        Fault::Duplicate { message } => format!("duplicate {message}"),
-        Fault::Corrupt { message } => format!("corrupt {message}"),
+        Fault::Drop { message } => format!("drop {}", message.to_text(algorithm.names())),
+        Fault::Hold { message } => format!("hold {}", message.to_text(algorithm.names())),
+        Fault::Release { message } => format!("release {}", message.to_text(algorithm.names())),
+        Fault::Delay { message, micros } => {
+            format!("delay {} by {}", message.to_text(algorithm.names()), crate::model::Time(*micros))
+        }
+        Fault::Duplicate { message } => format!("duplicate {}", message.to_text(algorithm.names())),
+        Fault::Corrupt { message } => format!("corrupt {}", message.to_text(algorithm.names())),
         Fault::Partition { groups, one_way, in_transit } => {
-            let names = |group: &Vec<ProcessId>| group.iter().map(ProcessId::to_string).collect::<Vec<_>>().join(", ");
-            let groups: Vec<String> = groups.iter().map(names).collect();
+            let groups: Vec<String> = groups.iter().map(|group| members(group, algorithm.names())).collect();
             let direction = if *one_way { ", blocking only left-to-right messages" } else { "" };
             let in_transit_text = match in_transit {
                 CutPolicy::Lose => "",
@@ -318,17 +351,22 @@ fn describe_fault(algorithm: &dyn DynAlgorithm, fault: &Fault) -> String {
 }
 
 /// "crash A after its next send of Accept", "crash A after 3 more writes to stable storage".
-fn crash_after_text(process: ProcessId, count: u32, [singular, plural]: [&str; 2], suffix: &str) -> String {
+fn crash_after_text(
+    process: ProcessId,
+    count: u32,
+    [singular, plural]: [&str; 2],
+    suffix: &str,
+    names: ProcessNames<'_>,
+) -> String {
     match count {
-        1 => format!("crash {process} after its next {singular}{suffix}"),
-        _ => format!("crash {process} after {count} more {plural}{suffix}"),
+        1 => format!("crash {} after its next {singular}{suffix}", names.of(process)),
+        _ => format!("crash {} after {count} more {plural}{suffix}", names.of(process)),
     }
 }
 
 /// “A, B, C”.
-pub fn names(group: &[ProcessId]) -> String {
-    let names: Vec<String> = group.iter().map(ProcessId::to_string).collect();
-    names.join(", ")
+pub fn members(group: &[ProcessId], names: ProcessNames<'_>) -> String {
+    names.of_each(group).join(", ")
 }
 
 fn forgery_name(algorithm: &dyn DynAlgorithm, forgery: u8) -> &str {
@@ -372,10 +410,11 @@ pub fn message(input: &SceneInput<'_>, serial: u32) -> String {
     } else if let Some(viewpoint) = input.viewpoint() {
         let process = viewpoint.process;
         return format!(
-            "{} from {} to {} was sent, but {process} can't know whether it arrived.",
+            "{} from {} to {} was sent, but {} can't know whether it arrived.",
             message_title(input.recording, row),
-            row.id.from,
-            row.id.to
+            input.names().of(row.id.from),
+            input.names().of(row.id.to),
+            input.names().of(process)
         );
     } else {
         match input.world.message(row.id) {
@@ -384,7 +423,12 @@ pub fn message(input: &SceneInput<'_>, serial: u32) -> String {
             _ => "in flight",
         }
     };
-    format!("{} from {} to {}, {fate}.", message_title(input.recording, row), row.id.from, row.id.to)
+    format!(
+        "{} from {} to {}, {fate}.",
+        message_title(input.recording, row),
+        input.names().of(row.id.from),
+        input.names().of(row.id.to)
+    )
 }
 
 /// The messages on their way from one process to another: how many of which kind.
@@ -400,7 +444,7 @@ pub fn stack(input: &SceneInput<'_>, from: ProcessId, to: ProcessId) -> String {
     let per_kind: Vec<String> =
         names.chunk_by(|a, b| a == b).map(|same| format!("{} {}", same.len(), same[0])).collect();
     let total = flying.len();
-    format!("{total} messages from {from} to {to}: {}.", per_kind.join(", "))
+    format!("{total} messages from {} to {}: {}.", input.names().of(from), input.names().of(to), per_kind.join(", "))
 }
 
 /// The request of this event without its process: "write x=1".
@@ -420,10 +464,13 @@ pub fn changes(replayed: &ReplayedEvent, folded: bool) -> Vec<String> {
     let mut sentences = Vec::new();
     let Some(process) = step.row.at_process() else { return sentences };
     if let Some(ignored) = step.effects.ignored {
-        sentences.push(format!("{process} ignored it: {}.", ignored.reason));
+        sentences.push(format!("{} ignored it: {}.", replayed.after.names().of(process), ignored.reason));
     }
     if step.row.has(flags::BUFFERED) {
-        sentences.push(format!("{process} received the message but buffered it instead of delivering it."));
+        sentences.push(format!(
+            "{} received the message but buffered it instead of delivering it.",
+            replayed.after.names().of(process)
+        ));
     }
     let consequence = super::consequence::consequence(replayed);
     sentences.extend(consequence.clone());
@@ -434,32 +481,50 @@ pub fn changes(replayed: &ReplayedEvent, folded: bool) -> Vec<String> {
             // Already part of the consequence.
             Effect::Indicate { mark, .. } if consequence.is_some() && *mark != IndicationKind::Note => {}
             Effect::Indicate { indication, .. } => {
-                sentences.push(format!("{process} {}.", algorithm.indication(&**indication).2));
+                sentences.push(format!(
+                    "{} {}.",
+                    replayed.after.names().of(process),
+                    algorithm.indication(&**indication).2
+                ));
             }
             Effect::Inner { indication, tell, .. } => {
                 let layer = algorithm.layers().get(usize::from(entry.layer)).copied().unwrap_or_default();
-                sentences.push(format!("{process} {} ({layer}).", tell(&**indication).2));
+                sentences.push(format!("{} {} ({layer}).", replayed.after.names().of(process), tell(&**indication).2));
             }
-            Effect::Store(_) | Effect::Amend(_) => sentences.push(format!("{process} wrote to stable storage.")),
+            Effect::Store(_) | Effect::Amend(_) => {
+                sentences.push(format!("{} wrote to stable storage.", replayed.after.names().of(process)))
+            }
             // In a recorded run, timers only stand for the next event, and the event's sentence names the sends.
             Effect::SetTimer { .. } | Effect::CancelTimer { .. } | Effect::Send { .. }
                 if algorithm.recorded().is_some() => {}
             Effect::SetTimer { timer, micros } => {
                 let name = algorithm.timer_name(*timer);
-                sentences.push(format!("{process} set its {name} timer to {}.", crate::model::Time(*micros)));
+                sentences.push(format!(
+                    "{} set its {name} timer to {}.",
+                    replayed.after.names().of(process),
+                    crate::model::Time(*micros)
+                ));
             }
             Effect::CancelTimer { timer } => {
                 let was_armed = before.host(process).is_some_and(|host| host.timers.iter().any(|t| t.timer == *timer));
                 if was_armed {
-                    sentences.push(format!("{process} canceled its {} timer.", algorithm.timer_name(*timer)));
+                    sentences.push(format!(
+                        "{} canceled its {} timer.",
+                        replayed.after.names().of(process),
+                        algorithm.timer_name(*timer)
+                    ));
                 }
             }
-            Effect::AdjustClock { micros } => {
-                sentences.push(format!("{process} set its clock {}.", clock_step_text(*micros)))
-            }
-            Effect::SlewClock { ppm } => {
-                sentences.push(format!("{process} adjusted its clock to run {}.", clock_rate_text(*ppm)))
-            }
+            Effect::AdjustClock { micros } => sentences.push(format!(
+                "{} set its clock {}.",
+                replayed.after.names().of(process),
+                clock_step_text(*micros)
+            )),
+            Effect::SlewClock { ppm } => sentences.push(format!(
+                "{} adjusted its clock to run {}.",
+                replayed.after.names().of(process),
+                clock_rate_text(*ppm)
+            )),
             Effect::Send { to, kind, sign, .. } => {
                 let name = name_with_verdict(algorithm.as_ref(), *kind, *sign);
                 match sent.last_mut().filter(|(last, _)| *last == name) {
@@ -469,17 +534,23 @@ pub fn changes(replayed: &ReplayedEvent, folded: bool) -> Vec<String> {
             }
         }
     }
-    sentences.extend(sent.into_iter().map(|(name, to)| format!("{process} sent {}.", with_receivers(&name, &to))));
+    sentences.extend(sent.into_iter().map(|(name, to)| {
+        format!("{} sent {}.", replayed.after.names().of(process), with_receivers(&name, &to, replayed.after.names()))
+    }));
     for sent in &step.sent {
         match sent {
             SentMessage { fate: DeliveryStatus::Omitted, .. } => {
-                sentences
-                    .push(format!("{process} didn't send the message to {} because of an omission fault.", sent.id.to));
+                sentences.push(format!(
+                    "{} didn't send the message to {} because of an omission fault.",
+                    replayed.after.names().of(process),
+                    replayed.after.names().of(sent.id.to)
+                ));
             }
             SentMessage { forged: true, .. } => {
                 sentences.push(format!(
-                    "{process}'s message to {} was replaced with a forgery ({}).",
-                    sent.id.to,
+                    "{}'s message to {} was replaced with a forgery ({}).",
+                    replayed.after.names().of(process),
+                    replayed.after.names().of(sent.id.to),
                     name_with_verdict(algorithm.as_ref(), sent.kind, sent.sign)
                 ));
             }
@@ -490,7 +561,10 @@ pub fn changes(replayed: &ReplayedEvent, folded: bool) -> Vec<String> {
     let mut seen = crate::model::Set::new();
     sentences.retain(|sentence| seen.insert(sentence.clone()));
     if step.row.has(flags::CRASHED) {
-        sentences.push(format!("{process} crashed partway through this step, so the rest of the step never happened."));
+        sentences.push(format!(
+            "{} crashed partway through this step, so the rest of the step never happened.",
+            replayed.after.names().of(process)
+        ));
     }
     if step.row.kind == EventKind::Crash || step.row.has(flags::CRASHED) {
         sentences.extend(crash_losses(replayed, process));
@@ -517,7 +591,8 @@ fn crash_losses(replayed: &ReplayedEvent, process: ProcessId) -> Vec<String> {
     let surviving = algorithm.stable_variables(is.stable.as_deref());
     let unsynced = written.iter().zip(&surviving).filter(|(was, is)| was.value != is.value).map(|(was, _)| was.name);
     let loss_sentence = |names: Vec<&str>, what: &str| {
-        (!names.is_empty()).then(|| format!("{process} loses {what}: {}.", names.join(", ")))
+        (!names.is_empty())
+            .then(|| format!("{} loses {what}: {}.", replayed.after.names().of(process), names.join(", ")))
     };
     let volatile = loss_sentence(volatile.collect(), "its in-memory state");
     let unsynced = (after.plan().sync_every > 0).then(|| loss_sentence(unsynced.collect(), "its unsynced writes"));
@@ -526,7 +601,7 @@ fn crash_losses(replayed: &ReplayedEvent, process: ProcessId) -> Vec<String> {
 
 /// The state of a process in one line, for announcements: "D: leader, T2".
 pub fn status_line(world: &World, process: ProcessId) -> String {
-    format!("{process}: {}", condition(world, process))
+    format!("{}: {}", world.names().of(process), condition(world, process))
 }
 
 /// State of a process without its name: role and badge, and whether it lies.

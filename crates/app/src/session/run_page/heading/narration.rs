@@ -234,14 +234,19 @@ pub fn suggestions(shown: &Shown) -> Vec<SuggestionView> {
     let change = match (crashed, target) {
         (Some(process), _) => {
             let recover = Fault::Recover { process };
-            Some(fault(process, format!("What if {process} recovers?"), GlyphKind::Recover, recover))
+            Some(fault(
+                process,
+                format!("What if {} recovers?", shown.names().of(process)),
+                GlyphKind::Recover,
+                recover,
+            ))
         }
         (None, Some(process)) if world.cuts().next().is_some() => {
             Some(fault(process, "What if the network heals?".to_owned(), GlyphKind::IconRelease, Fault::HealAll))
         }
         (None, Some(process)) => {
             let crash = Fault::Crash { process };
-            Some(fault(process, format!("What if {process} crashes?"), GlyphKind::Crash, crash))
+            Some(fault(process, format!("What if {} crashes?", shown.names().of(process)), GlyphKind::Crash, crash))
         }
         _ => None,
     };
@@ -335,7 +340,7 @@ pub(in crate::session) fn suggest_request(shown: &Shown) -> Option<SuggestionVie
     if let Some(letter) = request_text.get_mut(..1) {
         letter.make_ascii_lowercase();
     }
-    let choice = MenuChoice { name: format!("Let {process} {request_text}"), ..choice };
+    let choice = MenuChoice { name: format!("Let {} {request_text}", shown.names().of(process)), ..choice };
     Some(SuggestionView { choice, description: String::new(), process: Some(process) })
 }
 

@@ -95,7 +95,7 @@ pub(crate) fn last_event_in_flight(shown: &Shown, mark: HitTarget) -> Option<u32
 
 /// A choice that lets something happen in the run.
 pub(in crate::session) fn action_choice(shown: &Shown, name: String, icon: GlyphKind, action: Action) -> MenuChoice {
-    let refused = shown.world().refusal(&action).map(|refusal| refusal.to_string());
+    let refused = shown.world().refusal(&action).map(|refusal| refusal.to_text(shown.names()));
     MenuChoice {
         refusal: refused,
         ..MenuChoice::new(name, icon, ActMessage::Action(action).into()).then_play_in(shown)
@@ -108,12 +108,17 @@ pub fn what_if_choices(shown: &Shown) -> Vec<(&'static str, Vec<MenuChoice>)> {
     let up = ProcessId::all(plan.processes)
         .filter(|process| world.host(*process).is_some_and(|host| host.status() != ProcessStatus::Crashed));
     let crash = |process| {
-        action_choice(shown, format!("{process} crashes"), GlyphKind::Crash, Action::Fault(Fault::Crash { process }))
+        action_choice(
+            shown,
+            format!("{} crashes", shown.names().of(process)),
+            GlyphKind::Crash,
+            Action::Fault(Fault::Crash { process }),
+        )
     };
     let next_message = messages_in_flight(&world).next_back().map(|message| message.id);
     let lost = next_message.map(|message| {
         (
-            format!("the message from {} to {} is lost", message.from, message.to),
+            format!("the message from {} to {} is lost", shown.names().of(message.from), shown.names().of(message.to)),
             GlyphKind::Lost,
             Fault::Drop { message },
         )
@@ -121,9 +126,13 @@ pub fn what_if_choices(shown: &Shown) -> Vec<(&'static str, Vec<MenuChoice>)> {
     let last_active =
         shown.recording().row(shown.playback.event).and_then(|row| row.at_process()).unwrap_or(ProcessId(0));
     let others = lost.into_iter().chain([
-        (format!("{last_active} is paused"), GlyphKind::Pause, Fault::Pause { process: last_active }),
         (
-            format!("{last_active} is cut off from the others"),
+            format!("{} is paused", shown.names().of(last_active)),
+            GlyphKind::Pause,
+            Fault::Pause { process: last_active },
+        ),
+        (
+            format!("{} is cut off from the others", shown.names().of(last_active)),
             GlyphKind::IconKnife,
             Fault::Isolate { group: vec![last_active] },
         ),

@@ -3,7 +3,7 @@
 use orrery_core::internal::RunVerdict;
 
 use crate::faults::{ByzantineStrategy, Fault};
-use crate::model::{ProcessId, Set, Value, Variable, interned};
+use crate::model::{ProcessId, ProcessNames, Set, Value, Variable, interned};
 use crate::scene::input::scene_input::Selection;
 use crate::scene::words::{diff, forged, sentence};
 use crate::session::field::QuickActionView;
@@ -178,19 +178,19 @@ pub fn inspector(shown: &Shown) -> InspectorView {
     let before = if event_process == Some(process) { replayed.before } else { world.clone() };
     let old_variables = shown.visible_variables(&before, process);
     let new_variables = shown.visible_variables(&world, process);
-    view.variables = variable_views(&old_variables, &new_variables);
+    view.variables = variable_views(&old_variables, &new_variables, shown.names());
     if world.host(process).is_some_and(|host| host.state.is_none()) {
         let lost = old_variables.iter().filter(|variable| !variable.durable);
         view.variables.extend(lost.map(|variable| VariableView {
             name: variable.name,
             value: String::new(),
-            was: Some(abridged_text(&variable.value)),
+            was: Some(abridged_text(&variable.value, shown.names())),
             durable: false,
             layer: variable.layer,
             lost: true,
         }));
     }
-    let changed = diff::changes(&old_variables, &new_variables);
+    let changed = diff::changes(&old_variables, &new_variables, shown.names());
     view.changes.extend(changed.iter().map(|(name, change)| diff::sentence(name, change)));
     if shown.lens.viewpoint().is_some() {
         return view;
@@ -236,11 +236,11 @@ fn link_title(shown: &Shown, from: ProcessId, to: ProcessId) -> String {
     let state = match (world.is_cut(from, to), world.is_cut(to, from)) {
         _ if shown.lens.viewpoint().is_some() => "its state isn't visible in this view".to_owned(),
         (true, true) => "cut in both directions".to_owned(),
-        (true, false) => format!("cut from {from} to {to}"),
-        (false, true) => format!("cut from {to} to {from}"),
+        (true, false) => format!("cut from {} to {}", shown.names().of(from), shown.names().of(to)),
+        (false, true) => format!("cut from {} to {}", shown.names().of(to), shown.names().of(from)),
         (false, false) => "working".to_owned(),
     };
-    format!("Link between {from} and {to}: {state}.")
+    format!("Link between {} and {}: {state}.", shown.names().of(from), shown.names().of(to))
 }
 
 impl Shown {
@@ -305,11 +305,11 @@ fn message_fields(shown: &Shown, serial: u32) -> Vec<VariableView> {
     let actual = in_flight.map(|message| algorithm.fields(&*message.payload));
     let original_value = |field: &(&'static str, Value)| {
         let before = original.iter().flatten().find(|before| before.0 == field.0 && before.1 != field.1);
-        before.map(|before| abridged_text(&before.1))
+        before.map(|before| abridged_text(&before.1, shown.names()))
     };
     let field = |field: &(&'static str, Value)| VariableView {
         name: field.0,
-        value: field.1.to_phrase(),
+        value: field.1.to_phrase(shown.names()),
         was: original_value(field),
         durable: false,
         layer: 0,
@@ -327,10 +327,26 @@ fn inspect_link(shown: &Shown, from: ProcessId, to: ProcessId, view: &mut Inspec
     view.verbs = vec![
         button("Cut".into(), "X", Fault::Cut { from, to, both: true }),
         button("Heal".into(), "R", Fault::Heal { from, to, both: true }),
-        button(format!("Cut {from}→{to} only"), "", Fault::Cut { from, to, both: false }),
-        button(format!("Cut {to}→{from} only"), "", Fault::Cut { from: to, to: from, both: false }),
-        button(format!("Heal {from}→{to} only"), "", Fault::Heal { from, to, both: false }),
-        button(format!("Heal {to}→{from} only"), "", Fault::Heal { from: to, to: from, both: false }),
+        button(
+            format!("Cut {}→{} only", shown.names().of(from), shown.names().of(to)),
+            "",
+            Fault::Cut { from, to, both: false },
+        ),
+        button(
+            format!("Cut {}→{} only", shown.names().of(to), shown.names().of(from)),
+            "",
+            Fault::Cut { from: to, to: from, both: false },
+        ),
+        button(
+            format!("Heal {}→{} only", shown.names().of(from), shown.names().of(to)),
+            "",
+            Fault::Heal { from, to, both: false },
+        ),
+        button(
+            format!("Heal {}→{} only", shown.names().of(to), shown.names().of(from)),
+            "",
+            Fault::Heal { from: to, to: from, both: false },
+        ),
         more_faults_button(),
     ];
 }
@@ -375,7 +391,11 @@ fn process_buttons(shown: &Shown, process: ProcessId) -> Vec<QuickActionView> {
     group.insert(process);
     let colluders: Vec<ProcessId> = group.into_iter().collect();
     let isolate = Fault::Isolate { group: colluders.clone() };
-    buttons.push(fault(&sentence::capital(&sentence::split(&colluders, world.plan().processes)), "", isolate));
+    buttons.push(fault(
+        &sentence::capital(&sentence::split(&colluders, world.plan().processes, shown.names())),
+        "",
+        isolate,
+    ));
     // Chosen processes collude.
     let byzantine = |strategy| Fault::Byzantine { processes: colluders.clone(), to: Vec::new(), kind: None, strategy };
     let forgeries = world.algorithm().forgeries().iter().zip(0..);
@@ -402,7 +422,7 @@ fn fault_button(world: &World, name: String, key: &'static str, fault: Fault) ->
 }
 
 fn action_button(world: &World, name: String, key: &'static str, action: Action) -> QuickActionView {
-    let refused = world.refusal(&action).map(|refusal| refusal.to_string());
+    let refused = world.refusal(&action).map(|refusal| refusal.to_text(world.names()));
     QuickActionView { name, key, message: Input::Act(ActMessage::Action(action)), refused }
 }
 
@@ -418,27 +438,27 @@ fn more_faults_button() -> QuickActionView {
 
 /// A value for the inspector: a log of thousands of entries would cover everything else, and takes the browser long to
 /// lay out. Scripts get values whole.
-pub(in crate::session) fn abridged_text(value: &Value) -> String {
+pub(in crate::session) fn abridged_text(value: &Value, names: ProcessNames<'_>) -> String {
     match value {
         Value::List(list) if list.len() > MAX_LIST_ITEMS => {
             let (earlier, last) = list.split_at(list.len() - MAX_LIST_ITEMS);
-            let last: Vec<String> = last.iter().map(ToString::to_string).collect();
+            let last: Vec<String> = last.iter().map(|item| item.to_text(names)).collect();
             format!("[… {} earlier, {}]", earlier.len(), last.join(", "))
         }
-        _ => value.to_phrase(),
+        _ => value.to_phrase(names),
     }
 }
 
-fn variable_views(before: &[Variable], after: &[Variable]) -> Vec<VariableView> {
+fn variable_views(before: &[Variable], after: &[Variable], names: ProcessNames<'_>) -> Vec<VariableView> {
     let view = |variable: &Variable| {
         let earlier = before
             .iter()
             .find(|other| (other.name, other.layer) == (variable.name, variable.layer))
             .map(|other| &other.value);
-        let was = earlier.filter(|earlier| **earlier != variable.value).map(abridged_text);
+        let was = earlier.filter(|earlier| **earlier != variable.value).map(|earlier| abridged_text(earlier, names));
         VariableView {
             name: variable.name,
-            value: abridged_text(&variable.value),
+            value: abridged_text(&variable.value, names),
             was,
             durable: variable.durable,
             layer: variable.layer,
@@ -455,9 +475,9 @@ mod tests {
     #[test]
     fn the_end_of_a_long_list_is_shown_and_the_rest_counted() {
         let list = |length: i64| Value::List((0..length).map(Value::Number).collect());
-        assert_eq!(abridged_text(&list(3)), "[0, 1, 2]");
-        assert!(abridged_text(&list(24)).starts_with("[0, 1, "));
-        let long = abridged_text(&list(9_000));
+        assert_eq!(abridged_text(&list(3), ProcessNames::LETTERS), "[0, 1, 2]");
+        assert!(abridged_text(&list(24), ProcessNames::LETTERS).starts_with("[0, 1, "));
+        let long = abridged_text(&list(9_000), ProcessNames::LETTERS);
         assert!(long.starts_with("[… 8976 earlier, 8976, "), "{long}");
         assert!(long.ends_with(", 8999]"), "{long}");
     }
@@ -465,9 +485,9 @@ mod tests {
     #[test]
     fn a_variable_that_changed_says_what_it_was() {
         let variable = |value: u32| vec![Variable::volatile("term", value)];
-        let same = &variable_views(&variable(1), &variable(1))[0];
+        let same = &variable_views(&variable(1), &variable(1), ProcessNames::LETTERS)[0];
         assert_eq!((same.value.as_str(), &same.was), ("1", &None));
-        let changed = &variable_views(&variable(1), &variable(2))[0];
+        let changed = &variable_views(&variable(1), &variable(2), ProcessNames::LETTERS)[0];
         assert_eq!((changed.value.as_str(), changed.was.as_deref()), ("2", Some("1")));
     }
 }

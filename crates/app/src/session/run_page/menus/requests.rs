@@ -121,5 +121,7 @@ pub(in crate::session) fn request_name(shown: &Shown, request: &Action) -> Strin
     let text = sentence::action(algorithm, request);
     let Action::Request { process, offer, argument } = *request else { return text };
     let label = shown.playground_section().requests.fill(algorithm, offer, argument, None);
-    label.unwrap_or_else(|| sentence::capital(text.strip_suffix(&format!(" at {process}")).unwrap_or(&text)))
+    label.unwrap_or_else(|| {
+        sentence::capital(text.strip_suffix(&format!(" at {}", shown.names().of(process))).unwrap_or(&text))
+    })
 }

@@ -53,8 +53,15 @@ fn process_menu(shown: &Shown, process: ProcessId) -> SelectionMenu {
     let world = shown.world();
     let host = world.host(process);
     let status = host.map_or(ProcessStatus::Up, |host| host.status());
-    let fault = |verb: &str, icon, key, fault| fault_choice(shown, format!("{verb} {process}"), icon, key, fault);
-    let crash = action_choice(shown, format!("Crash {process}"), GlyphKind::Crash, crash_action(shown, process));
+    let fault = |verb: &str, icon, key, fault| {
+        fault_choice(shown, format!("{verb} {}", shown.names().of(process)), icon, key, fault)
+    };
+    let crash = action_choice(
+        shown,
+        format!("Crash {}", shown.names().of(process)),
+        GlyphKind::Crash,
+        crash_action(shown, process),
+    );
     let crash = MenuChoice { effect: crash_loss_text(shown, process), ..with_shortcut(shown, crash, "x") };
     let mut faults = match status {
         ProcessStatus::Crashed => vec![fault("Restart", GlyphKind::Recover, "r", Fault::Recover { process })],
@@ -81,12 +88,13 @@ fn process_menu(shown: &Shown, process: ProcessId) -> SelectionMenu {
     faults.extend(heal_all(shown));
     faults.retain(|choice| choice.refusal.is_none());
     let see_as = Input::Lens(LensMessage::SeeAs(Some(process)));
-    let see_as = MenuChoice::new(format!("Show only what {process} knows"), GlyphKind::IconEye, see_as);
+    let see_as =
+        MenuChoice::new(format!("Show only what {} knows", shown.names().of(process)), GlyphKind::IconEye, see_as);
     let mut requests = if status == ProcessStatus::Up { request_choices(shown, process) } else { Vec::new() };
     requests.retain(|request| faults.iter().all(|fault| fault.message != request.message));
     let groups = [requests, faults, vec![more_faults(shown), with_shortcut(shown, see_as, "Shift+e")]];
     SelectionMenu {
-        name: process.to_string(),
+        name: shown.names().of(process).to_string(),
         description: world.role(process).map_or(String::new(), |role| role.name.to_owned()),
         groups: groups.into_iter().filter(|group: &Vec<MenuChoice>| !group.is_empty()).collect(),
     }
@@ -140,8 +148,8 @@ fn crash_loss_text(shown: &Shown, process: ProcessId) -> Option<String> {
     let world = Some(shown.world()).filter(|_| !shown.is_live() && shown.lens.viewpoint().is_none())?;
     match messages_in_flight(&world).filter(|message| message.id.to == process).count() {
         0 => None,
-        1 => Some(format!("If {process} crashes, 1 incoming message will be lost.")),
-        count => Some(format!("If {process} crashes, {count} incoming messages will be lost.")),
+        1 => Some(format!("If {} crashes, 1 incoming message will be lost.", shown.names().of(process))),
+        count => Some(format!("If {} crashes, {count} incoming messages will be lost.", shown.names().of(process))),
     }
 }
 
@@ -154,8 +162,8 @@ fn link_menu(shown: &Shown, from: ProcessId, to: ProcessId) -> SelectionMenu {
     let cuts = [
         fault_choice(shown, "Heal the link".to_owned(), GlyphKind::IconRelease, "r", heal),
         cut("Cut the link".to_owned(), "x", (from, to), true),
-        cut(format!("Cut only {from}→{to}"), "", (from, to), false),
-        cut(format!("Cut only {to}→{from}"), "", (to, from), false),
+        cut(format!("Cut only {}→{}", shown.names().of(from), shown.names().of(to)), "", (from, to), false),
+        cut(format!("Cut only {}→{}", shown.names().of(to), shown.names().of(from)), "", (to, from), false),
     ];
     let current = world.link_change(from, to);
     let change = |name: String, icon, change| {
@@ -177,7 +185,11 @@ fn link_menu(shown: &Shown, from: ProcessId, to: ProcessId) -> SelectionMenu {
     ];
     groups.iter_mut().for_each(|group| group.retain(|choice| choice.refusal.is_none()));
     groups.retain(|group| !group.is_empty());
-    SelectionMenu { name: format!("Between {from} and {to}"), description: String::new(), groups }
+    SelectionMenu {
+        name: format!("Between {} and {}", shown.names().of(from), shown.names().of(to)),
+        description: String::new(),
+        groups,
+    }
 }
 
 /// Splits the lanes after this process.
@@ -187,10 +199,14 @@ fn split_choice(shown: &Shown, last: ProcessId) -> MenuChoice {
         ProcessId::all(process_count).partition(|process| *process <= last);
     let majority = [&group, &others].into_iter().find(|side| 2 * side.len() > usize::from(process_count));
     let effect = match majority {
-        Some(side) => format!("The side with {} has a majority.", sentence::names(side)),
+        Some(side) => format!("The side with {} has a majority.", sentence::members(side, shown.names())),
         None => "Neither side has a majority.".to_owned(),
     };
-    let name = format!("Split here: {} | {}", sentence::names(&group), sentence::names(&others));
+    let name = format!(
+        "Split here: {} | {}",
+        sentence::members(&group, shown.names()),
+        sentence::members(&others, shown.names())
+    );
     MenuChoice { effect: Some(effect), ..fault_choice(shown, name, GlyphKind::IconKnife, "", Fault::Isolate { group }) }
 }
 
@@ -223,7 +239,7 @@ fn message_menu(shown: &Shown, serial: u32) -> Option<SelectionMenu> {
     let group = [with_shortcut(shown, deliver, "Enter")].into_iter().chain(delay).chain(faults);
     let group = group.filter(|choice| choice.refusal.is_none()).collect::<Vec<_>>();
     (!group.is_empty()).then(|| SelectionMenu {
-        name: format!("{} to {}", message.from, message.to),
+        name: format!("{} to {}", shown.names().of(message.from), shown.names().of(message.to)),
         description: sentence::message_title(shown.recording(), row),
         groups: vec![group, vec![more_faults(shown)]],
     })

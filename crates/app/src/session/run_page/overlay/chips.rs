@@ -3,7 +3,7 @@
 use orrery_core::internal::{Directive, LinkChange};
 
 use crate::faults::{ByzantineStrategy, Fault};
-use crate::model::ProcessId;
+use crate::model::{ProcessId, ProcessNames};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::input::lane_order::LaneOrder;
 use crate::scene::input::time_scale::TimeAxis;
@@ -106,7 +106,8 @@ pub fn chips(shown: &Shown) -> Vec<Chip> {
     }
     chips.extend(world.link_changes().filter_map(|link| link_chip(&world, link)).take(MAX_CHIPS));
     chips.extend(messages_in_flight(&world).filter(|message| message.held).take(MAX_CHIPS).map(|message| {
-        let (label, release) = (format!("{}→{} held", message.id.from, message.id.to), message.id);
+        let (label, release) =
+            (format!("{}→{} held", shown.names().of(message.id.from), shown.names().of(message.id.to)), message.id);
         let look = (GlyphKind::IconHold, ChipKind::Degraded);
         chip(label, "Release the message".to_owned(), look, Action::Fault(Fault::Release { message: release }))
     }));
@@ -139,7 +140,12 @@ pub fn view_chips(shown: &Shown, picture: Picture) -> Vec<Chip> {
         chips.push(Chip { label, remedy: remedy.to_owned(), icon, kind: ChipKind::Setting, message });
     };
     if let Some(process) = shown.lens.process {
-        add(format!("{process}'s view"), "See everything", GlyphKind::IconEye, LensMessage::SeeAs(None).into());
+        add(
+            format!("{}'s view", shown.names().of(process)),
+            "See everything",
+            GlyphKind::IconEye,
+            LensMessage::SeeAs(None).into(),
+        );
     }
     if let Some(compare) = shown.comparison.compare {
         let label = if compare.overlaid { "Forks overlaid" } else { "Forks stacked" };
@@ -194,7 +200,7 @@ fn cut_chips(world: &World) -> Vec<Chip> {
     let cut_chip = |(from, to, _): (ProcessId, ProcessId, u32)| {
         let both = world.cuts().any(|(back_from, back_to, _)| (back_from, back_to) == (to, from));
         let heal = Action::Fault(Fault::Heal { from, to, both });
-        Some(chip(format!("{} cut", link_name(from, to, both)?), "Heal the link".to_owned(), look, heal))
+        Some(chip(format!("{} cut", link_name(from, to, both, world.names())?), "Heal the link".to_owned(), look, heal))
     };
     world.cuts().filter_map(cut_chip).collect()
 }
@@ -207,28 +213,32 @@ fn link_chip(world: &World, (from, to, change): (ProcessId, ProcessId, LinkChang
         (false, _) => "lossy",
     };
     let restore = Directive::Link { from, to, both, change: LinkChange::NONE }.action();
-    let label = format!("{} {condition}", link_name(from, to, both)?);
+    let label = format!("{} {condition}", link_name(from, to, both, world.names())?);
     Some(chip(label, "Restore the link".to_owned(), (GlyphKind::IconDelay, ChipKind::Degraded), restore))
 }
 
 /// A link with the same fault in both directions is named only once, so its other direction has no name.
-fn link_name(from: ProcessId, to: ProcessId, both: bool) -> Option<String> {
-    if both { (from < to).then(|| format!("{from}–{to}")) } else { Some(format!("{from}→{to}")) }
+fn link_name(from: ProcessId, to: ProcessId, both: bool, names: ProcessNames<'_>) -> Option<String> {
+    if both {
+        (from < to).then(|| format!("{}–{}", names.of(from), names.of(to)))
+    } else {
+        Some(format!("{}→{}", names.of(from), names.of(to)))
+    }
 }
 
 fn add_process_chips(shown: &Shown, world: &World, process: ProcessId, chips: &mut Vec<Chip>) {
     let Some(host) = world.host(process) else { return };
     let mut add = |state: &str, remedy: String, look, fault| {
-        chips.push(chip(format!("{process} {state}"), remedy, look, Action::Fault(fault)));
+        chips.push(chip(format!("{} {state}", shown.names().of(process)), remedy, look, Action::Fault(fault)));
     };
     match host.status() {
         ProcessStatus::Crashed => {
             let look = (GlyphKind::Crash, ChipKind::Broken);
-            return add("crashed", format!("Restart {process}"), look, Fault::Recover { process });
+            return add("crashed", format!("Restart {}", shown.names().of(process)), look, Fault::Recover { process });
         }
         ProcessStatus::Paused => {
             let look = (GlyphKind::Pause, ChipKind::Degraded);
-            add("paused", format!("Resume {process}"), look, Fault::Resume { process });
+            add("paused", format!("Resume {}", shown.names().of(process)), look, Fault::Resume { process });
         }
         ProcessStatus::Up => {}
     }

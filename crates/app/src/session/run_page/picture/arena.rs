@@ -81,10 +81,11 @@ pub(in crate::session) fn toggle_move_mode(stage: &mut Stage<'_>) {
     stage.view.looks.moving = !stage.view.looks.moving;
     let text = match stage.view.looks.moving {
         true => format!(
-            "Use the arrow keys or click in the network view to move {process}. Press Enter or Escape when you're \
-             done."
+            "Use the arrow keys or click in the network view to move {}. Press Enter or Escape when you're \
+             done.",
+            stage.names().of(process)
         ),
-        false => format!("Finished moving {process}."),
+        false => format!("Finished moving {}.", stage.names().of(process)),
     };
     stage.notify(text);
 }

@@ -47,13 +47,17 @@ pub(in crate::session) fn update_lanes(stage: &mut Stage<'_>, message: LaneMessa
             };
             match message {
                 LaneMessage::Move(_) if order.hides(process) => {
-                    return stage.refuse(format!("{process}'s lane is hidden. Show all lanes first."));
+                    return stage
+                        .refuse(format!("{}'s lane is hidden. Show all lanes first.", stage.names().of(process)));
                 }
                 LaneMessage::Move(by) => (order.moved(process, by, process_count), String::new()),
                 _ if order.lanes(process_count).len() < 2 => {
                     return stage.refuse("You can't hide the last visible lane.".to_owned());
                 }
-                _ => (order.without(process, process_count), format!("{process}'s lane and its messages are hidden.")),
+                _ => (
+                    order.without(process, process_count),
+                    format!("{}'s lane and its messages are hidden.", stage.names().of(process)),
+                ),
             }
         }
     };

@@ -15,7 +15,7 @@ use crate::sim::EventRow;
 /// Lenses that can be chosen, one for each process.
 pub fn lenses(shown: &Shown) -> OptionGroupView {
     let option = |process: Option<ProcessId>| OptionView {
-        name: process.map_or("All".to_owned(), |process| process.to_string()),
+        name: process.map_or("All".to_owned(), |process| shown.names().of(process).to_string()),
         chosen: shown.lens.process == process,
         message: Input::Lens(LensMessage::SeeAs(process)),
     };
@@ -28,11 +28,12 @@ pub fn lens_sentence(shown: &Shown) -> Option<String> {
     let viewpoint = shown.lens.viewpoint()?;
     let process = viewpoint.process;
     if !viewpoint.has_heard() {
-        return Some(format!("{process} hasn't received any messages yet."));
+        return Some(format!("{} hasn't received any messages yet.", shown.names().of(process)));
     }
     Some(format!(
-        "You're seeing only what {process} can know, which is the causal past of its latest event. Everything else \
-         is grayed out."
+        "You're seeing only what {} can know, which is the causal past of its latest event. Everything else \
+         is grayed out.",
+        shown.names().of(process)
     ))
 }
 
@@ -42,7 +43,7 @@ pub fn last_heard(shown: &Shown) -> Vec<(ProcessId, String)> {
     let others = ProcessId::all(shown.recording().plan().processes).filter(|other| *other != viewpoint.process);
     others
         .take(24)
-        .map(|other| (other, crate::scene::words::knowledge::last_heard_sentence(viewpoint, other)))
+        .map(|other| (other, crate::scene::words::knowledge::last_heard_sentence(viewpoint, other, shown.names())))
         .collect()
 }
 
@@ -81,7 +82,10 @@ pub(in crate::session) fn set_lens(stage: &mut Stage<'_>, process: Option<Proces
     stage.playback.jumps += 1;
     let text = match stage.lens.process {
         Some(process) => {
-            format!("You're seeing only what {process} can know so far. Your actions still affect the whole run.")
+            format!(
+                "You're seeing only what {} can know so far. Your actions still affect the whole run.",
+                stage.names().of(process)
+            )
         }
         None => "You're seeing the whole run again.".to_owned(),
     };

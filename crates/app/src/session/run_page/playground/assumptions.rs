@@ -11,7 +11,7 @@ pub fn broken_assumption(shown: &Shown) -> Option<&'static str> {
     let recording = shown.recording();
     let actions = recording.acts(0, shown.playback.event).iter().map(|(_, action)| action);
     let faults: Vec<&Action> = actions.filter(|action| !action.is_request()).collect();
-    unmet_by_actions(recording.plan(), recording.algorithm().card(), &faults).into_iter().find_map(
+    unmet_by_actions(recording.plan(), recording.algorithm().card(), &faults, shown.names()).into_iter().find_map(
         |unmet| match unmet {
             UnmetAssumption::Failure { assumed: FailureModel::None, .. } => Some("no failures"),
             UnmetAssumption::Failure { given: FailureModel::Byzantine, .. } => Some("nobody lies"),

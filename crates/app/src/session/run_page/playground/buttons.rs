@@ -69,25 +69,33 @@ pub fn button(shown: &Shown, button: PlayButton) -> Option<MenuChoice> {
             let is_alone = view.playground.target.is_some() || !view.tiers.is_empty();
             let target = modeled_crash(shown).map_or_else(|| target(shown), |(process, _)| process);
             let group = if is_alone { vec![target] } else { minority_with(target, process_count) };
-            fault(format!("Partition {target}"), GlyphKind::IconKnife, Fault::Isolate { group })
+            fault(format!("Partition {}", shown.names().of(target)), GlyphKind::IconKnife, Fault::Isolate { group })
         }
         PlayButton::CrashOrRestart => {
             let is_down =
                 |process: &ProcessId| world.host(*process).is_some_and(|host| host.status() == ProcessStatus::Crashed);
             let target = target(shown);
             match [target].into_iter().chain(ProcessId::all(process_count)).find(is_down) {
-                Some(process) => fault(format!("Restart {process}"), GlyphKind::Recover, Fault::Recover { process }),
+                Some(process) => fault(
+                    format!("Restart {}", shown.names().of(process)),
+                    GlyphKind::Recover,
+                    Fault::Recover { process },
+                ),
                 None if let Some((process, request)) = modeled_crash(shown) => {
-                    action_choice(shown, format!("Crash {process}"), GlyphKind::Crash, request)
+                    action_choice(shown, format!("Crash {}", shown.names().of(process)), GlyphKind::Crash, request)
                 }
-                None => fault(format!("Crash {target}"), GlyphKind::Crash, Fault::Crash { process: target }),
+                None => fault(
+                    format!("Crash {}", shown.names().of(target)),
+                    GlyphKind::Crash,
+                    Fault::Crash { process: target },
+                ),
             }
         }
         PlayButton::MainRequest => {
             let request = main_request(shown.recording(), shown.playback.event)?;
             let name = match request {
                 Action::Request { process, .. } if rivals(shown).len() > 1 => {
-                    format!("{} at {process}", request_name(shown, &request))
+                    format!("{} at {}", request_name(shown, &request), shown.names().of(process))
                 }
                 _ => request_name(shown, &request),
             };

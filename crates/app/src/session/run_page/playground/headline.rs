@@ -3,7 +3,7 @@
 //! At a narrated event, the clock holds until the sentence has been read. The sentence then stays until what it
 //! describes has changed, and the playground's question takes its place.
 
-use orrery_core::internal::{playground_plan, with_process_names};
+use orrery_core::internal::playground_plan;
 use orrery_scene::internal::{Subject, is_wait};
 
 use super::clock::is_quiet;
@@ -246,7 +246,7 @@ fn sentence(shown: &Shown, event: u32) -> Told {
     } else if let Some(row) = row.filter(|row| row.kind == EventKind::Deliver)
         && world.host(row.peer).is_some_and(|host| host.state.is_none())
     {
-        let sender = with_process_names(recording.process_names(), || row.peer.to_string());
+        let sender = shown.names().of(row.peer).to_string();
         if headline == shown.narration(step).headline {
             detail = format!("{sender} sent this message before it crashed. {detail}").trim_end().to_owned();
         }

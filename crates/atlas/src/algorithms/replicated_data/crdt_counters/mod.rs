@@ -314,7 +314,7 @@ impl Replica for CrdtCounters {
 
     /// The value that a query returns, as text.
     fn reads(&self) -> String {
-        self.state.crdt.value().to_value().to_phrase()
+        self.state.crdt.value().to_value().to_string()
     }
 
     fn period(options: &Options) -> u64 {

@@ -109,7 +109,7 @@ pub fn draw(list: &mut DisplayList, input: &SceneInput<'_>, cuts: Cuts<'_>, geom
             list.circle(at, radius, Some(Fill::Solid(Tone::Canvas)), Some(stroke.dash(Dash::None)));
             placer.block_circle(at, radius + 1.0);
             if cut.handles {
-                let description = format!("the cut at process {process}");
+                let description = format!("the cut at process {}", input.names().of(process));
                 list.hit(HitShape::Circle(at, 1.5 * radius), HitTarget::Handle(u32::from(process.0)), description);
             }
         }

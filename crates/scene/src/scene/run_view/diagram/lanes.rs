@@ -92,7 +92,7 @@ pub fn draw(
         write_at_edge(
             list,
             geometry,
-            &cut_caption(from, to, world.is_cut(to, from)),
+            &cut_caption(from, to, world.is_cut(to, from), input.names()),
             (geometry.start(), false),
             placer,
         );
@@ -245,8 +245,8 @@ fn draw_partition(
         let name = match (*is_cut_forward, *is_cut_back) {
             (true, true) if !has_detour => "partition".to_owned(),
             _ if !has_detour && input.process_count() > 2 => "one-way partition".to_owned(),
-            (true, is_two_way) => cut_caption(one, other, is_two_way),
-            (false, _) => cut_caption(other, one, false),
+            (true, is_two_way) => cut_caption(one, other, is_two_way, input.names()),
+            (false, _) => cut_caption(other, one, false, input.names()),
         };
         let text = TextBlock::line([Span::new(&name, geometry.sizes.small(), Tone::Ink1)]);
         let area = Rect::centred(from + pt(0.5 * text.width() + 12.0, 0.0), text.width() + 8.0, text.height());

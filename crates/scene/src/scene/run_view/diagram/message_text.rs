@@ -2,8 +2,6 @@
 
 use std::rc::Rc;
 
-use orrery_core::internal::with_process_names;
-
 use crate::model::Value;
 use crate::scene::run_view::outline::{Fields, Outline, declared_label};
 use crate::scene::words::generic::message_name;
@@ -38,15 +36,14 @@ pub fn message_fields(recording: &Recording, serial: u32, event: u32) -> Vec<(&'
             _ => None,
         })
     });
-    let fields = || payload.map_or(Vec::new(), |payload| recording.algorithm().shown_fields(&*payload));
-    with_process_names(recording.process_names(), fields)
+    payload.map_or(Vec::new(), |payload| recording.algorithm().shown_fields(&*payload))
 }
 
 /// A message's name and key fields as plain text, such as "PROMISE (2, C) · accepted none".
 pub fn message_summary(recording: &Recording, serial: u32, event: u32) -> String {
     let Some(row) = recording.message(serial) else { return String::new() };
     let fields = message_fields(recording, serial, event);
-    let parts = with_process_names(recording.process_names(), || parts_of(recording, row.kind, &fields));
+    let parts = parts_of(recording, row.kind, &fields);
     let parts: Vec<String> = parts.into_iter().map(|part| part.into_iter().map(|(text, _)| text).collect()).collect();
     format!("{} {}", message_name(&**recording.algorithm(), row.kind), parts.join(" · ")).trim_end().to_owned()
 }
@@ -71,7 +68,7 @@ pub fn receiver_tag(recording: &Recording, outline: &Outline, serial: u32, event
     let mut siblings = recording.sent_between(row.sent, row.sent).filter(|other| is_sibling(*other)).peekable();
     siblings.peek()?;
     // Equal messages share a label, which then has no single receiver.
-    siblings.all(|other| fields(other) != fields(serial)).then(|| format!(" to {}", row.id.to))
+    siblings.all(|other| fields(other) != fields(serial)).then(|| format!(" to {}", recording.names().of(row.id.to)))
 }
 
 /// What may follow the name of a landmark's message, the longest first, as in "(1, C) · value 2" and "(1, C)".
@@ -139,9 +136,9 @@ fn value_text(recording: &Recording, value: &Value) -> String {
         Value::Truth(truth) => truth.to_string(),
         // A vector is written as in the table.
         Value::List(items) if is_vector(items) && has_vectors() => {
-            StateCell::of_variable(value, ColumnStyle::Slots).to_string()
+            StateCell::of_variable(value, ColumnStyle::Slots, recording.names()).to_string()
         }
-        _ => value.to_string(),
+        _ => value.to_text(recording.names()),
     };
     match text.char_indices().nth(MAX_VALUE_CHARS) {
         Some((end, _)) => format!("{}…", text[..end].trim_end()),

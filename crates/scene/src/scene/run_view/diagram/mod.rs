@@ -217,8 +217,8 @@ fn describe(input: &SceneInput<'_>, arrow: &Arrow) -> String {
         Some(row) => format!(
             "{} from {} to {}, in flight.",
             sentence::message_title(input.recording, row),
-            row.id.from,
-            row.id.to
+            input.names().of(row.id.from),
+            input.names().of(row.id.to)
         ),
         None => sentence::message(input, arrow.serial),
     }

@@ -60,7 +60,8 @@ impl Network<'_> {
         let first = parts.first().map(joined).unwrap_or_default();
         let field = declared_label(recording, row.kind).map_or("", |label| label.capsule_field);
         let fields = known_fields(recording, self.outline, serial, event);
-        let declared = fields.iter().find(|(other, _)| *other == field).map(|(_, value)| value.to_string());
+        let declared =
+            fields.iter().find(|(other, _)| *other == field).map(|(_, value)| value.to_text(self.input.names()));
         let detail = match (declared, row.sign) {
             (Some(value), _) => value.trim_matches(['[', ']']).to_owned(),
             (None, Some(sign)) => algorithm.verdict(row.kind, sign).to_owned(),

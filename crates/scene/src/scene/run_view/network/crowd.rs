@@ -136,7 +136,11 @@ impl Network<'_> {
                 named.push(process);
                 let center = self.layout.place(process);
                 let toward = if other == process { pt(0.0, -1.0) } else { center - self.layout.place(other) };
-                let name = TextBlock::line([Span::new(process.to_string(), self.sizes.heading(), Tone::Ink0)]);
+                let name = TextBlock::line([Span::new(
+                    self.input.names().of(process).to_string(),
+                    self.sizes.heading(),
+                    Tone::Ink0,
+                )]);
                 self.labels.draw(list, &name, Beside { center, clearance, toward, may_cross: true });
             }
         }

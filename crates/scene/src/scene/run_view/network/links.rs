@@ -78,12 +78,21 @@ impl Network<'_> {
             }
             let state = match cuts {
                 (true, true) => " is cut".to_owned(),
-                (true, false) => format!(" is cut in one direction, from {one} to {other}"),
-                (false, true) => format!(" is cut in one direction, from {other} to {one}"),
+                (true, false) => format!(
+                    " is cut in one direction, from {} to {}",
+                    self.input.names().of(one),
+                    self.input.names().of(other)
+                ),
+                (false, true) => format!(
+                    " is cut in one direction, from {} to {}",
+                    self.input.names().of(other),
+                    self.input.names().of(one)
+                ),
                 _ if change.is_empty() => String::new(),
                 _ => format!(": {change}"),
             };
-            let sentence = format!("The link between {one} and {other}{state}.");
+            let sentence =
+                format!("The link between {} and {}{state}.", self.input.names().of(one), self.input.names().of(other));
             let corners: &[f32] = if path.lift == 0.0 { &[0.0, 1.0] } else { &[0.0, 0.3, 0.7, 1.0] };
             for piece in corners.windows(2) {
                 let (from, to) = (path.at(piece[0]), path.at(piece[1]));
@@ -230,7 +239,7 @@ impl Network<'_> {
             return forward;
         }
         let directed = [(forward, other), (backward, one)].into_iter().filter(|(text, _)| !text.is_empty());
-        directed.map(|(text, to)| format!("{text} to {to}")).collect::<Vec<_>>().join("; ")
+        directed.map(|(text, to)| format!("{text} to {}", self.input.names().of(to))).collect::<Vec<_>>().join("; ")
     }
 
     /// Draws a tear across a link. If only one direction is cut, an arrowhead runs into it.

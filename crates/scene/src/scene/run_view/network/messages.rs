@@ -541,7 +541,11 @@ impl Network<'_> {
             // The usual sentence would reveal that the link is going to lose the message.
             Stage::Moving if self.input.has_ended(row) => {
                 let title = sentence::message_title(self.input.recording, row);
-                format!("{title} from {} to {}, in flight.", row.id.from, row.id.to)
+                format!(
+                    "{title} from {} to {}, in flight.",
+                    self.input.names().of(row.id.from),
+                    self.input.names().of(row.id.to)
+                )
             }
             _ => sentence::message(self.input, flight.serial),
         };

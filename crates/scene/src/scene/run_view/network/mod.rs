@@ -51,7 +51,7 @@ pub(super) mod table;
 
 pub use layout::MAX_CAPTIONED;
 
-use orrery_core::internal::{declared_layout, with_process_names};
+use orrery_core::internal::declared_layout;
 
 use super::legend::{self, Symbol};
 use super::options::RunOptions;
@@ -82,7 +82,7 @@ const TABLE_SHARE_BESIDE_PARTS: f32 = 0.34;
 pub fn network_view(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, size: (f32, f32)) -> RunPicture {
     let factor = magnification(options, size);
     let laid_out = (size.0 / factor, size.1 / factor);
-    let mut picture = with_process_names(input.recording.process_names(), || draw(input, outline, options, laid_out));
+    let mut picture = draw(input, outline, options, laid_out);
     magnify(&mut picture.list, factor);
     picture.geometry.magnify(factor);
     // The page compares this with its canvas, so it must have no rounding error.
@@ -120,7 +120,7 @@ fn draw(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, (width,
     list.fill_rect(Rect::new(0.0, 0.0, width, height), Fill::Solid(Tone::Panel));
     list.fill_rect(geometry.past(), Fill::Solid(Tone::Canvas));
     let (table, is_cut) = if has_table {
-        table::draw(&mut list, (input, &cast), outline, options, &geometry, &plan)
+        table::draw(&mut list, (input, &cast), outline, options, &geometry, &plan, input.names())
     } else {
         (StateTable::default(), has_pane && pane::draw(&mut list, input, options, &geometry))
     };
@@ -136,7 +136,7 @@ fn draw(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, (width,
             false,
         );
     }
-    let legend = legend::draw(&mut list, network.symbols, (&table, &plan), &geometry);
+    let legend = legend::draw(&mut list, network.symbols, (&table, &plan), &geometry, input.names());
     list.line(pt(0.0, 0.5), pt(width, 0.5), Stroke::new(Tone::Hairline, 1.0));
     RunPicture { list, geometry, table, legend, min_width: 0.0, is_cut }
 }

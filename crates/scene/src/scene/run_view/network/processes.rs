@@ -89,7 +89,9 @@ impl Network<'_> {
             let lines = self.caption((process, at), row, table);
             // Where space is short, a caption loses its last lines. Only an unusual role may then lie across links.
             let is_usual = row.is_some_and(|row| !row.is_down) && self.cast.fill(process).is_none();
-            let is_needed = !is_usual || abbreviation(process, input.process_count()) != process.to_string();
+            let is_needed = !is_usual
+                || abbreviation(process, input.process_count(), self.input.names())
+                    != self.input.names().of(process).to_string();
             for count in (1..=lines.len()).rev() {
                 let caption = lines[..count].iter().cloned().fold(TextBlock::default(), TextBlock::above);
                 // A caption that is higher than its row would push the next one away from its disc.
@@ -185,8 +187,8 @@ impl Network<'_> {
             let spans = [Span::new(text, sizes.label().weight(weight), tone)];
             lines.extend((!text.is_empty()).then(|| TextBlock::wrapped(&spans, 10.5 * sizes.label().size)));
         };
-        let name = process.to_string();
-        let has_long_name = abbreviation(process, input.process_count()) != name
+        let name = self.input.names().of(process).to_string();
+        let has_long_name = abbreviation(process, input.process_count(), self.input.names()) != name
             && (input.process_count() <= MAX_CAPTIONED || row.is_some());
         if has_long_name {
             add(&name, FontWeight::Strong, Tone::Ink0);
@@ -244,7 +246,14 @@ impl Network<'_> {
         let role = role.filter(|_| self.is_known(process)).unwrap_or_default();
 
         // “Node 2” needs no second line that says “node.”
-        let is_in_name = process.to_string().split(' ').next().is_some_and(|word| word.eq_ignore_ascii_case(role));
+        let is_in_name = self
+            .input
+            .names()
+            .of(process)
+            .to_string()
+            .split(' ')
+            .next()
+            .is_some_and(|word| word.eq_ignore_ascii_case(role));
         // In a ring or a tree, or above parts, the role that everybody has would only take room.
         let is_short_of_room = self.shape.is_some() || self.layout.has_slot(process);
         let is_plain = role == ViewSpec::new().plain_role
@@ -258,7 +267,8 @@ impl Network<'_> {
     pub(super) fn heading(&self, process: ProcessId, table: &StateTable, (width, height): (f32, f32)) -> TextBlock {
         let (input, font) = (self.input, self.sizes.body().weight(FontWeight::Strong));
         let (role, hue) = self.role_words(process, table.rows.iter().find(|row| row.process == process));
-        let name = Some(process.to_string()).filter(|name| *name != abbreviation(process, input.process_count()));
+        let name = Some(self.input.names().of(process).to_string())
+            .filter(|name| *name != abbreviation(process, input.process_count(), self.input.names()));
         let host = input.world.host(process).filter(|_| self.is_known(process));
         let note = match input.viewpoint() {
             Some(viewpoint) if viewpoint.process != process => knowledge::news_note(viewpoint, process),

@@ -231,7 +231,9 @@ impl Network<'_> {
     pub(super) fn off_ring_note(&self, process: ProcessId) -> Option<String> {
         let is_off = |shape: &Option<Shape>| matches!(shape, Some(Shape::Ring(ring)) if ring.nodes.iter().all(|node| node.process != process));
         (self.layout.ring.is_some() && is_off(&self.shape)).then(|| match self.input.acting_process() {
-            Some(actor) if !is_off(&self.input.world.shape(Some(process))) => format!("not on {actor}’s ring"),
+            Some(actor) if !is_off(&self.input.world.shape(Some(process))) => {
+                format!("not on {}’s ring", self.input.names().of(actor))
+            }
             _ => "not on the ring".to_owned(),
         })
     }
@@ -248,7 +250,7 @@ impl Network<'_> {
             |(index, key): &(usize, &RingKey)| shape.keys[..*index].iter().all(|it| it.position != key.position);
         let of_shape = shape.keys.iter().enumerate().filter(is_first).map(|(_, key)| {
             let owners = shape.keys.iter().filter(|other| other.position == key.position).filter_map(|key| key.owner);
-            let owners: Vec<String> = owners.map(|owner| owner.to_string()).collect();
+            let owners: Vec<String> = owners.map(|owner| self.input.names().of(owner).to_string()).collect();
             let text = if key.is_sought {
                 format!("key {}", key.position)
             } else {

@@ -7,7 +7,7 @@ use super::{News, ReadStep, Subject, Weight, fits};
 use crate::model::{ProcessId, RoleStyle};
 use crate::scene::run_view::rows::Reading;
 use crate::scene::words::forged::{ForgedText, lie_in};
-use crate::scene::words::generic::{names, noun_of_kind};
+use crate::scene::words::generic::{group_name, noun_of_kind};
 use crate::scene::words::short::short_duration;
 use crate::scene::words::telling::has_new_disk;
 use crate::sim::{
@@ -48,7 +48,7 @@ pub(super) fn obstacle(world: &World, process: ProcessId, reading: &Reading) -> 
         return None;
     }
     let are_all = |wanted: ProcessStatus| missing.iter().all(|voter| status(*voter) == Some(wanted));
-    let (who, verb) = (names(&missing), if missing.len() == 1 { "is" } else { "are" });
+    let (who, verb) = (group_name(&missing, world.names()), if missing.len() == 1 { "is" } else { "are" });
     let cause = match () {
         () if are_all(ProcessStatus::Crashed) => format!("{who} {verb} down"),
         () if are_all(ProcessStatus::Paused) => format!("{who} {verb} paused"),
@@ -58,14 +58,21 @@ pub(super) fn obstacle(world: &World, process: ProcessId, reading: &Reading) -> 
     let (headline, reason) = match needed < total {
         true => (
             match reached {
-                0 => format!("{process} can’t {action}, because it can’t reach any of the {total} {noun}."),
-                _ => format!("{process} can’t {action}, because it can reach only {reached} of {total} {noun}."),
+                0 => format!(
+                    "{} can’t {action}, because it can’t reach any of the {total} {noun}.",
+                    world.names().of(process)
+                ),
+                _ => format!(
+                    "{} can’t {action}, because it can reach only {reached} of {total} {noun}.",
+                    world.names().of(process)
+                ),
             },
             format!("It needs {needed} of them, but {cause}."),
         ),
-        false => {
-            (format!("{process} can’t {action}, because {cause}."), format!("It needs to hear from all of the {noun}."))
-        }
+        false => (
+            format!("{} can’t {action}, because {cause}.", world.names().of(process)),
+            format!("It needs to hear from all of the {noun}."),
+        ),
     };
     fits(&headline).then_some(News { headline, reason, weight: Weight::Obstacle, subject: Subject::Process(process) })
 }
@@ -90,13 +97,18 @@ fn loss(step: &ReadStep<'_>, lost: &[&MessageRow]) -> Option<String> {
     let is_like_first = |it: &MessageRow| (it.id.from, it.kind, it.fate) == (first.id.from, first.kind, first.fate);
     let has_lost_one = |to: &ProcessId| lost.iter().any(|message| message.id.to == *to && is_like_first(message));
     let receivers: Vec<ProcessId> = ProcessId::all(step.recording.plan().processes).filter(has_lost_one).collect();
-    let (from, noun, to) = (first.id.from, noun_of_kind(step.recording, first.kind), names(&receivers));
+    let (from, noun, to) =
+        (first.id.from, noun_of_kind(step.recording, first.kind), group_name(&receivers, step.recording.names()));
     let (message, links) = if receivers.len() == 1 { (" to", "link is") } else { ("s to", "links are") };
     let verb = if receivers.len() == 1 { "is" } else { "are" };
     Some(match first.fate {
-        DeliveryStatus::Cut => format!("{from}’s {noun}{message} {to} {verb} lost because the {links} cut."),
-        DeliveryStatus::Omitted => format!("{from}’s {noun}{message} {to} {verb} never sent."),
-        _ => format!("{from}’s {noun}{message} {to} {verb} lost on the way."),
+        DeliveryStatus::Cut => {
+            format!("{}’s {noun}{message} {to} {verb} lost because the {links} cut.", step.recording.names().of(from))
+        }
+        DeliveryStatus::Omitted => {
+            format!("{}’s {noun}{message} {to} {verb} never sent.", step.recording.names().of(from))
+        }
+        _ => format!("{}’s {noun}{message} {to} {verb} lost on the way.", step.recording.names().of(from)),
     })
 }
 
@@ -106,9 +118,9 @@ pub(super) fn flight(step: &ReadStep<'_>) -> Option<String> {
     let time = short_duration(row.at.since(step.recording.row(message.sent)?.at));
     Some(format!(
         "{}’s {} takes {time} to reach {}.",
-        row.peer,
+        step.recording.names().of(row.peer),
         noun_of_kind(step.recording, message.kind),
-        row.process
+        step.recording.names().of(row.process)
     ))
 }
 
@@ -117,8 +129,14 @@ pub(super) fn forgery(step: &ReadStep<'_>) -> Option<News> {
     let row = &step.replayed.step.row;
     let message = step.recording.message(row.message).filter(|it| it.forged && row.kind == EventKind::Deliver)?;
     let noun = noun_of_kind(step.recording, message.kind);
-    let mut news =
-        step.news(format!("{} lies to {} in its {noun}.", message.id.from, message.id.to), Weight::Effect)?;
+    let mut news = step.news(
+        format!(
+            "{} lies to {} in its {noun}.",
+            step.recording.names().of(message.id.from),
+            step.recording.names().of(message.id.to)
+        ),
+        Weight::Effect,
+    )?;
     let is_short = |text: &String| (1..=MAX_VALUE_CHARS).contains(&text.chars().count());
     let lie = lie_in(step.recording, &step.replayed.before, message);
     if let Some(ForgedText { was, is }) = lie.filter(|lie| is_short(&lie.was) && is_short(&lie.is)) {
@@ -134,7 +152,7 @@ pub(super) fn backlog(world: &World) -> Option<News> {
     let paused = ProcessId::all(world.plan().processes).find(is_paused)?;
     let arrived = world.pending().iter().filter(|pending| pending.due <= world.now() && pending.process() == paused);
     let count = arrived.filter(|it| matches!(&it.what, PendingEvent::Message(it) if !it.held && !it.waits)).count();
-    let headline = format!("{count} messages are waiting for {paused}, which is paused.");
+    let headline = format!("{count} messages are waiting for {}, which is paused.", world.names().of(paused));
     let reason = "When the process resumes, it will handle these messages even if they are out of date.".to_owned();
     (count > 1).then_some(News::new(headline, reason, Weight::Passing))
 }
@@ -164,10 +182,14 @@ pub(super) fn with_lost_memory(step: &ReadStep<'_>, mut news: News) -> News {
         _ => None,
     });
     let examples = with_value.chain(lost.map(|(name, _)| format!("“{name}”")));
-    let mut headlines = examples.map(|example| format!("{process} restarts after losing {what}, including {example}."));
+    let mut headlines = examples.map(|example| {
+        format!("{} restarts after losing {what}, including {example}.", step.recording.names().of(process))
+    });
     news.headline = headlines.find(|headline| fits(headline)).unwrap_or_else(|| match has_disk {
-        true => format!("{process} restarts with the data on its disk."),
-        false => format!("{process} restarts with no memory of what happened before its crash."),
+        true => format!("{} restarts with the data on its disk.", step.recording.names().of(process)),
+        false => {
+            format!("{} restarts with no memory of what happened before its crash.", step.recording.names().of(process))
+        }
     });
     news
 }
@@ -192,7 +214,7 @@ pub(super) fn forgotten(step: &ReadStep<'_>) -> Option<News> {
         listed(&variables.clone().map(|lost| lost.name.to_owned()).collect::<Vec<_>>())
     );
     let what = own.or((!lost.is_empty()).then_some(&named))?;
-    let values = variables.map(|lost| match lost.value.to_phrase() {
+    let values = variables.map(|lost| match lost.value.to_phrase(step.recording.names()) {
         value if value.chars().count() <= MAX_VALUE_CHARS => format!("{} = {value}", lost.name),
         _ => lost.name.to_owned(),
     });
@@ -200,7 +222,8 @@ pub(super) fn forgotten(step: &ReadStep<'_>) -> Option<News> {
         0 => step.narration.reason.clone(),
         _ => format!("Everything on its old disk is lost, including {}.", listed(&values.collect::<Vec<_>>())),
     };
-    let headline = format!("{process} restarts with an empty disk, having forgotten {what}.");
+    let headline =
+        format!("{} restarts with an empty disk, having forgotten {what}.", step.recording.names().of(process));
     let headline = if fits(&headline) { headline } else { step.narration.headline.clone() };
     Some(News::new(headline, reason, Weight::Loss))
 }
@@ -234,9 +257,11 @@ pub(super) fn overwritten(step: &ReadStep<'_>, is_deposed: bool) -> Option<News>
     };
     let process = row.process;
     let headline = match is_deposed && row.role != RoleStyle::Leader {
-        true if row.has(flags::ROLE) => format!("{process} steps down, and {what} overwritten."),
-        true => format!("Now that {process} has stepped down, {what} overwritten."),
-        false => format!("In {process}’s log, {what} overwritten."),
+        true if row.has(flags::ROLE) => {
+            format!("{} steps down, and {what} overwritten.", step.recording.names().of(process))
+        }
+        true => format!("Now that {} has stepped down, {what} overwritten.", step.recording.names().of(process)),
+        false => format!("In {}’s log, {what} overwritten.", step.recording.names().of(process)),
     };
     step.news(headline, Weight::Loss)
 }
@@ -248,7 +273,7 @@ fn changed_cells(world: &World, reading: &Reading, other: &Reading) -> Vec<(&'st
 }
 
 fn cells(world: &World, reading: &Reading) -> Vec<(&'static str, StateCell)> {
-    let cell = |column: &StateColumn| (column.heading, reading.cell(column));
+    let cell = |column: &StateColumn| (column.heading, reading.cell(column, world.names()));
     match world.algorithm().view_spec().columns {
         _ if !reading.row.pairs.is_empty() => reading.row.pairs.clone(),
         [] => reading.names().into_iter().map(|name| cell(&StateColumn::new(name))).collect(),

@@ -1,6 +1,6 @@
 //! Sums up what a move did by the end of a run: its main consequence, what clients saw, and whether the guarantees held.
 
-use orrery_core::internal::{listed, with_process_names};
+use orrery_core::internal::listed;
 
 use super::lulls::Unreached;
 use super::{News, Weight, first_obstacle, fits};
@@ -8,7 +8,7 @@ use crate::model::{IndicationKind, ProcessId, RoleStyle};
 use crate::scene::input::incident::note_calls;
 use crate::scene::run_view::outline::Outline;
 use crate::scene::words::consequence::consequence;
-use crate::scene::words::generic::names;
+use crate::scene::words::generic::group_name;
 use crate::scene::words::narration::is_program;
 use crate::scene::words::narration::{MAX_REASON_CHARS, narration};
 use crate::scene::words::sentence::capital;
@@ -34,10 +34,6 @@ struct Item {
 
 /// The headline and the second line at the event `end`, about the move at the event `moved`.
 pub fn outcome_of_move(recording: &Recording, moved: u32, end: u32) -> (String, String) {
-    with_process_names(recording.process_names(), || outcome(recording, moved, end))
-}
-
-fn outcome(recording: &Recording, moved: u32, end: u32) -> (String, String) {
     let (world, last) = (recording.world_at(end), end.min(moved + MAX_EXAMINED_EVENTS));
     let (mut original, time) = (recording.truncated_with(moved - 1, []), recording.row(last).map(|row| row.at));
     while original.last() < moved + MAX_EXAMINED_EVENTS && Some(original.head().now()) <= time && original.record() {}
@@ -166,14 +162,22 @@ fn leader_sentences(recording: &Recording, moved: u32, world: &World) -> (Option
     // A program declares which of its states to show as the leader, and the name of that state may not be a noun.
     let role = if is_program(world) || role.name.is_empty() { "leader" } else { role.name };
     let changed = match (old.as_slice(), new.as_slice()) {
-        (_, [one]) if old == new => return (None, Some(format!("{one} is still the {role}."))),
+        (_, [one]) if old == new => return (None, Some(format!("{} is still the {role}.", recording.names().of(one)))),
         _ if old == new => return (None, None),
         ([_, ..], []) => format!("There is no {role} now."),
-        ([], [one]) => format!("{one} is now the {role}."),
-        (_, [one]) if old.contains(one) => format!("{one} is now the only {role}."),
-        (_, [one]) => format!("{one} has taken over from {} as the {role}.", names(&old)),
+        ([], [one]) => format!("{} is now the {role}.", recording.names().of(one)),
+        (_, [one]) if old.contains(one) => format!("{} is now the only {role}.", recording.names().of(one)),
+        (_, [one]) => format!(
+            "{} has taken over from {} as the {role}.",
+            recording.names().of(one),
+            group_name(&old, recording.names())
+        ),
         ([old], [one, other]) if new.contains(old) => {
-            format!("{} is now a {role} too, and {old} hasn’t stepped down.", if old == one { other } else { one })
+            format!(
+                "{} is now a {role} too, and {} hasn’t stepped down.",
+                recording.names().of(if old == one { other } else { one }),
+                recording.names().of(old)
+            )
         }
         _ => return (None, None),
     };
@@ -201,13 +205,17 @@ fn client_sentence(recording: &Recording, moved: u32, end: u32) -> Option<String
     let is_by_user = calls.iter().any(|call| call.start == moved);
     calls.retain(|call| if is_by_user { call.start == moved } else { call.end.is_none_or(|end| end >= moved) });
     if let Some(call) = calls.iter().find(|call| call.outcome.is_empty()) {
-        return Some(format!("The request at {} hasn’t been answered.", call.process));
+        return Some(format!("The request at {} hasn’t been answered.", recording.names().of(call.process)));
     }
     let process = calls.iter().rfind(|call| call.result.is_some()).or(calls.last())?.process;
     let own = calls.iter().filter(|call| call.process == process);
     let results: Vec<String> = own.filter_map(|call| Some(call.result?.to_string())).collect();
     Some(match results.len() {
-        0 => format!("The request at {process} has been answered."),
-        count => format!("The client at {process} got {}.", listed(&results[count.saturating_sub(MAX_RESULTS)..])),
+        0 => format!("The request at {} has been answered.", recording.names().of(process)),
+        count => format!(
+            "The client at {} got {}.",
+            recording.names().of(process),
+            listed(&results[count.saturating_sub(MAX_RESULTS)..])
+        ),
     })
 }

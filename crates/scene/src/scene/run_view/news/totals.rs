@@ -4,7 +4,7 @@ use orrery_core::internal::{LoadName, typical_delay};
 
 use super::{News, ReadStep, Subject, Weight, effects};
 use crate::model::{IndicationKind, ProcessId, RoleStyle, SECOND, Time};
-use crate::scene::words::generic::names;
+use crate::scene::words::generic::group_name;
 use crate::scene::words::short::short_duration;
 use crate::sim::{EventKind, LocalEnv, PendingEvent, World, flags};
 
@@ -89,7 +89,7 @@ impl Load {
             count => Some(format!("{count} messages were lost.")),
         };
         let sentences = [
-            (!down.is_empty()).then(|| format!("{} {verb} down.", names(&down))),
+            (!down.is_empty()).then(|| format!("{} {verb} down.", group_name(&down, world.names()))),
             lost.filter(|_| self.successes > 0),
             self.example.clone().filter(|_| self.successes == 0).or(earlier),
         ];
@@ -130,10 +130,13 @@ pub(super) fn reach(floods: &mut Vec<Flood>, step: &ReadStep<'_>, has_room: bool
         0 => ("every process that is".to_owned(), String::new()),
         count => (
             format!("{} of the {total} processes that are", total - count),
-            format!("The broadcast never reached {}, and none of its messages are still in flight.", names(&missed)),
+            format!(
+                "The broadcast never reached {}, and none of its messages are still in flight.",
+                group_name(&missed, step.recording.names())
+            ),
         ),
     };
-    let headline = format!("{}’s broadcast has reached {share} up.", reached.first()?);
+    let headline = format!("{}’s broadcast has reached {share} up.", step.recording.names().of(reached.first()?));
     Some(News { headline, reason, weight: Weight::Decision, subject: Subject::System })
 }
 

@@ -5,8 +5,6 @@
 
 pub mod clock;
 
-use orrery_core::internal::with_process_names;
-
 use super::geometry::Geometry;
 use super::options::{RunOptions, Screen};
 use super::outline::Outline;
@@ -116,30 +114,26 @@ pub(super) fn stacked_inputs(
     let planning_width =
         (if are_forks { FORK_PLANNING_SHARE } else { TABLE_PLANNING_SHARE } * width).max(MIN_FULL_WIDTH * sizes.scale);
     let layouts = [0, 1].map(|run| {
-        with_process_names(runs[run].recording.process_names(), || {
-            Geometry::without_axis(
-                &inputs[run],
-                runs[if are_forks { 0 } else { run }].outline,
-                &options,
-                false,
-                (planning_width, full_height),
-            )
-        })
+        Geometry::without_axis(
+            &inputs[run],
+            runs[if are_forks { 0 } else { run }].outline,
+            &options,
+            false,
+            (planning_width, full_height),
+        )
     });
     let frame = Frame::new([&layouts[0].0, &layouts[1].0], clock, events, width);
     let geometries =
         [0, 1].map(|run| frame.apply(&layouts[run].0, frame.axis(&layouts[run].0, clock, run, &inputs[run])));
     let pictures = [0, 1].map(|run| {
-        let picture = with_process_names(runs[run].recording.process_names(), || {
-            draw_run(
-                &inputs[run],
-                runs[run].outline,
-                &options,
-                (&geometries[run], &layouts[run].1),
-                &frame,
-                &palettes[run],
-            )
-        });
+        let picture = draw_run(
+            &inputs[run],
+            runs[run].outline,
+            &options,
+            (&geometries[run], &layouts[run].1),
+            &frame,
+            &palettes[run],
+        );
         let mut list = DisplayList::new(width, height);
         list.place(picture, pt(0.0, -above));
         list
@@ -221,7 +215,7 @@ fn draw_run(
     if !frame.is_compact {
         let left = frame.tables_start + geometry.disc_radius() + 10.0 * sizes.scale;
         let table_frame = TableFrame { area: geometry.table, left, rows: &rows, pitch: geometry.pitch, sizes };
-        blocks::draw(&mut list, &table, plan, &table_frame, &outline.samples);
+        blocks::draw(&mut list, &table, plan, &table_frame, &outline.samples, input.names());
     }
     let mut symbols = diagram::draw_layered(&mut list, input, outline, options, geometry, (palette, None)).0;
     // The page writes the narration above the lanes, so the line leaves that strip free.
@@ -238,7 +232,7 @@ fn draw_run(
     // A legend that doesn't fit ends in a link to the rest, which this picture has no way to open.
     loop {
         let mut row = DisplayList::new(frame.width, geometry.height);
-        legend::draw(&mut row, symbols.clone(), (&table, plan), geometry);
+        legend::draw(&mut row, symbols.clone(), (&table, plan), geometry, input.names());
         if !row.hits.iter().any(|hit| matches!(hit.id, HitTarget::Tray(_))) || symbols.pop().is_none() {
             list.place(row, pt(0.0, 0.0));
             return list;

@@ -23,7 +23,7 @@ mod key;
 
 pub mod words;
 
-use orrery_core::internal::{Part, PictureData, Place, state_picture, with_process_names};
+use orrery_core::internal::{Part, PictureData, Place, state_picture};
 
 use super::geometry::Geometry;
 use super::network::parts::cast::Cast;
@@ -34,6 +34,7 @@ use super::rich_text::{Span, TextBlock};
 use super::sizes::Sizes;
 use super::table::model::StateTable;
 use super::{RunPicture, legend, phases};
+use crate::model::ProcessNames;
 use crate::scene::draw::display_list::{Anchor, DisplayList, Fill, Stroke};
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::theme::{Hue, Tone};
@@ -60,39 +61,46 @@ pub struct StateFigure {
 
 /// Draws the state picture beside the state table. On a phone and a projector, it needs the room of the table too.
 pub fn state_view(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, size: (f32, f32)) -> RunPicture {
-    with_process_names(input.recording.process_names(), || {
-        let with_table = RunOptions { hides_table: false, ..options.clone() };
-        let (mut geometry, mut plan) = table::lay_out(input, outline, &with_table, &[], size);
-        let has_table = !options.hides_table && options.screen == Screen::Laptop;
-        if !has_table {
-            table::hide(input, outline, options, &mut geometry, &mut plan);
-            let top = CONTROLS_HEIGHT * geometry.sizes.scale;
-            geometry.plot = Rect::new(6.0, top, size.0 - 12.0, size.1 - top - 6.0);
-        }
-        let (mut list, whole) = (DisplayList::new(size.0, size.1), Rect::new(0.0, 0.0, size.0, size.1));
-        list.fill_rect(whole, Fill::Solid(Tone::Panel));
-        list.fill_rect(if has_table { geometry.past() } else { whole }, Fill::Solid(Tone::Canvas));
-        let (table, mut is_cut) = match has_table {
-            true => {
-                table::draw(&mut list, (input, &Cast::of(input, outline, options)), outline, options, &geometry, &plan)
-            }
-            false => (StateTable::default(), false),
-        };
-        let mut plot = geometry.plot;
-        if has_table && plot.w >= MIN_WIDTH_WITH_NAMES {
-            plot.w -= NAME_WIDTH;
-            draw_names(&mut list, &table, &geometry);
-        }
-        is_cut |= draw_centered(&mut list, input, options, plot);
-        if options.clock.is_none() {
-            let switch = phases::switch_width(input, options);
-            phases::draw(&mut list, &outline.drawn_phases(input.event), &geometry, switch, false);
-        }
-        let legend =
-            if has_table { legend::draw(&mut list, Vec::new(), (&table, &plan), &geometry) } else { Vec::new() };
-        list.line(pt(0.0, 0.5), pt(size.0, 0.5), Stroke::new(Tone::Hairline, 1.0));
-        RunPicture { list, geometry, table, legend, min_width: 0.0, is_cut }
-    })
+    let with_table = RunOptions { hides_table: false, ..options.clone() };
+    let (mut geometry, mut plan) = table::lay_out(input, outline, &with_table, &[], size);
+    let has_table = !options.hides_table && options.screen == Screen::Laptop;
+    if !has_table {
+        table::hide(input, outline, options, &mut geometry, &mut plan);
+        let top = CONTROLS_HEIGHT * geometry.sizes.scale;
+        geometry.plot = Rect::new(6.0, top, size.0 - 12.0, size.1 - top - 6.0);
+    }
+    let (mut list, whole) = (DisplayList::new(size.0, size.1), Rect::new(0.0, 0.0, size.0, size.1));
+    list.fill_rect(whole, Fill::Solid(Tone::Panel));
+    list.fill_rect(if has_table { geometry.past() } else { whole }, Fill::Solid(Tone::Canvas));
+    let (table, mut is_cut) = match has_table {
+        true => table::draw(
+            &mut list,
+            (input, &Cast::of(input, outline, options)),
+            outline,
+            options,
+            &geometry,
+            &plan,
+            input.names(),
+        ),
+        false => (StateTable::default(), false),
+    };
+    let mut plot = geometry.plot;
+    if has_table && plot.w >= MIN_WIDTH_WITH_NAMES {
+        plot.w -= NAME_WIDTH;
+        draw_names(&mut list, &table, &geometry, input.names());
+    }
+    is_cut |= draw_centered(&mut list, input, options, plot);
+    if options.clock.is_none() {
+        let switch = phases::switch_width(input, options);
+        phases::draw(&mut list, &outline.drawn_phases(input.event), &geometry, switch, false);
+    }
+    let legend = if has_table {
+        legend::draw(&mut list, Vec::new(), (&table, &plan), &geometry, input.names())
+    } else {
+        Vec::new()
+    };
+    list.line(pt(0.0, 0.5), pt(size.0, 0.5), Stroke::new(Tone::Hairline, 1.0));
+    RunPicture { list, geometry, table, legend, min_width: 0.0, is_cut }
 }
 
 /// Draws the state picture in the middle of this area, and returns whether some of it didn't fit.
@@ -104,10 +112,10 @@ pub(super) fn draw_centered(list: &mut DisplayList, input: &SceneInput<'_>, opti
 }
 
 /// Says whose row is whose, as the lanes do in the Timeline.
-fn draw_names(list: &mut DisplayList, table: &StateTable, geometry: &Geometry) {
+fn draw_names(list: &mut DisplayList, table: &StateTable, geometry: &Geometry, names: ProcessNames<'_>) {
     for (row, (_, middle)) in table.rows.iter().zip(&geometry.lanes) {
         // A disc has room for a short name.
-        let name = Some(row.process.to_string()).filter(|name| name.chars().count() > 2).unwrap_or_default();
+        let name = Some(names.of(row.process).to_string()).filter(|name| name.chars().count() > 2).unwrap_or_default();
         let name = TextBlock::wrapped(&[Span::new(name, geometry.sizes.heading(), Tone::Ink0)], NAME_WIDTH);
         let role = TextBlock::wrapped(&[Span::new(&row.role, geometry.sizes.small(), Tone::Ink1)], NAME_WIDTH);
         let block = name.above(role).cut_to((NAME_WIDTH, geometry.pitch));

@@ -7,6 +7,7 @@ use super::plan::{ColumnPlan, ENTRY_HEIGHT, HEADING_HEIGHT, ROLE_HEIGHT, TablePl
 use super::strips::{
     ItemForm, Slot, draw_committed_bar, draw_slot, is_committed, last_index, slot_heading, visible_slots,
 };
+use crate::model::ProcessNames;
 use crate::scene::draw::display_list::{Anchor, DisplayList, Fill, HitShape, HitTarget, Stroke};
 use crate::scene::draw::path::{Rect, pt};
 use crate::scene::draw::theme::Tone;
@@ -15,7 +16,13 @@ use crate::scene::run_view::rich_text::{Span, TextBlock};
 use crate::sim::StateCell;
 
 /// Draws the table, and returns whether anything had to be cut.
-pub fn draw(list: &mut DisplayList, table: &StateTable, plan: &TablePlan, geometry: &Geometry) -> bool {
+pub fn draw(
+    list: &mut DisplayList,
+    table: &StateTable,
+    plan: &TablePlan,
+    geometry: &Geometry,
+    names: ProcessNames<'_>,
+) -> bool {
     let (sizes, area, mut is_cut) = (geometry.sizes, geometry.table, false);
     let lines_height: f32 = plan.pair_lines.iter().map(|(_, height)| height).sum();
     for (row, (_, middle)) in table.rows.iter().zip(&geometry.lanes) {
@@ -23,7 +30,11 @@ pub fn draw(list: &mut DisplayList, table: &StateTable, plan: &TablePlan, geomet
         if row.is_acting {
             list.fill_rect(band, Fill::Solid(Tone::Canvas));
         }
-        list.hit(HitShape::Rect(band), HitTarget::Cell(row.process.0, 0), format!("the state of {}", row.process));
+        list.hit(
+            HitShape::Rect(band),
+            HitTarget::Cell(row.process.0, 0),
+            format!("the state of {}", names.of(row.process)),
+        );
     }
     let mut y = area.y + geometry.disc_radius() + ROLE_HEIGHT;
     let rule =
@@ -40,13 +51,13 @@ pub fn draw(list: &mut DisplayList, table: &StateTable, plan: &TablePlan, geomet
         }
         TextBlock::line([Span::new(column.note.clone(), sizes.small(), Tone::Ink1)]).draw_after(list, left);
         y += HEADING_HEIGHT;
-        is_cut |= draw_cells(list, (table, index), planned, y, geometry);
+        is_cut |= draw_cells(list, (table, index), planned, y, geometry, names);
         y += planned.extent;
     }
     for (process, height) in &plan.pair_lines {
         rule(list, y);
         if let Some(row) = table.rows.iter().find(|row| row.process == *process && !row.pairs.is_empty()) {
-            let name = TextBlock::line([Span::new(process.to_string(), sizes.heading(), Tone::Ink0)]);
+            let name = TextBlock::line([Span::new(names.of(process).to_string(), sizes.heading(), Tone::Ink0)]);
             let left = pt(sizes.margin + name.width() + 4.0, y + 0.5 * height);
             name.draw_after(list, pt(sizes.margin, left.y));
             let picture = pairs_picture(&row.pairs, (area.right() - left.x - 4.0, height - 2.0), sizes);
@@ -65,18 +76,20 @@ fn draw_cells(
     planned: &ColumnPlan,
     top: f32,
     geometry: &Geometry,
+    names: ProcessNames<'_>,
 ) -> bool {
     let (sizes, mut is_cut) = (geometry.sizes, false);
     let slots: Vec<Slot> = planned.strip.map_or(Vec::new(), |(_, _, capacity)| visible_slots(table, index, capacity));
     let slot_top = |position: u16| top + 1.0 + f32::from(position) * ENTRY_HEIGHT;
     for (slot, position) in slots.iter().zip(0u16..) {
-        slot_heading(table, index, *slot, 17.0, sizes)
+        slot_heading(table, index, *slot, 17.0, sizes, names)
             .draw_centered(list, pt(9.0, slot_top(position) + 0.5 * ENTRY_HEIGHT));
     }
     for (row, (_, middle)) in table.rows.iter().zip(&geometry.lanes) {
         let cell = &*table.drawn_cell(row, index);
         if !matches!(cell.content, StateCell::Log { .. }) || slots.is_empty() {
-            let picture = cell_picture(cell, "", (geometry.pitch - 2.0, planned.extent - 1.0), sizes, Anchor::Middle);
+            let picture =
+                cell_picture(cell, "", (geometry.pitch - 2.0, planned.extent - 1.0), sizes, Anchor::Middle, names);
             let at = pt(middle - 0.5 * picture.list.width, top + 0.5 * (planned.extent - 1.0 - picture.list.height));
             is_cut |= picture.is_cut;
             list.place(picture.list, at);

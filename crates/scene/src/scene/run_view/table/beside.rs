@@ -7,6 +7,7 @@ use super::strips::{
     ItemForm, Slot, draw_committed_bar, draw_slot, is_committed, is_strip, last_index, slot_heading, visible_slots,
     with_departed,
 };
+use crate::model::ProcessNames;
 use crate::scene::draw::display_list::{Anchor, DisplayList, Fill, HitShape, HitTarget, Stroke};
 use crate::scene::draw::path::{Path, Point, Rect, pt};
 use crate::scene::draw::theme::Tone;
@@ -42,7 +43,13 @@ fn rows_above_headings(table: &StateTable, frame: &TableFrame<'_>) -> (usize, f3
 }
 
 /// Draws the table, and returns whether anything had to be cut.
-pub fn draw(list: &mut DisplayList, table: &StateTable, plan: &TablePlan, frame: &TableFrame<'_>) -> bool {
+pub fn draw(
+    list: &mut DisplayList,
+    table: &StateTable,
+    plan: &TablePlan,
+    frame: &TableFrame<'_>,
+    names: ProcessNames<'_>,
+) -> bool {
     let (sizes, area, mut is_cut) = (frame.sizes, frame.area, false);
     let (raised, heading_height) = rows_above_headings(table, frame);
     let top_of =
@@ -54,7 +61,11 @@ pub fn draw(list: &mut DisplayList, table: &StateTable, plan: &TablePlan, frame:
             list.fill_rect(band, Fill::Solid(Tone::Canvas));
         }
         list.line(pt(band.x, band.y), pt(band.right(), band.y), Stroke::new(Tone::Hairline, 0.75));
-        list.hit(HitShape::Rect(band), HitTarget::Cell(row.process.0, 0), format!("the state of {}", row.process));
+        list.hit(
+            HitShape::Rect(band),
+            HitTarget::Cell(row.process.0, 0),
+            format!("the state of {}", names.of(row.process)),
+        );
     }
     if raised > 0 {
         list.line(pt(area.x, heading_top), pt(area.right(), heading_top), Stroke::new(Tone::Ink2, 1.0));
@@ -63,7 +74,7 @@ pub fn draw(list: &mut DisplayList, table: &StateTable, plan: &TablePlan, frame:
     let is_low = !frame.rows.is_empty() && top_of(raised) - area.y < FULL_HEADING_SHARE * sizes.header - 1.0;
     for (index, (column, planned)) in table.columns.iter().zip(&plan.columns).enumerate() {
         let slots = planned.strip.map_or(Vec::new(), |(_, _, capacity)| visible_slots(table, index, capacity));
-        let omits_note = is_low || draw_slot_headings(list, (table, index), (planned, &slots), pt(x, y), sizes);
+        let omits_note = is_low || draw_slot_headings(list, (table, index), (planned, &slots), pt(x, y), sizes, names);
         draw_heading(list, column, planned, (pt(x, y), omits_note), sizes);
         for (row, middle) in table.rows.iter().zip(frame.rows).filter(|(row, _)| row.pairs.is_empty()) {
             let (cell, left) = (&*table.drawn_cell(row, index), pt(x, *middle));
@@ -72,7 +83,7 @@ pub fn draw(list: &mut DisplayList, table: &StateTable, plan: &TablePlan, frame:
                 draw_strip(list, cell, &slots, (form, width, planned.extent), left, frame);
                 continue;
             }
-            let picture = cell_picture(cell, "", (planned.extent, frame.pitch - 4.0), sizes, planned.anchor);
+            let picture = cell_picture(cell, "", (planned.extent, frame.pitch - 4.0), sizes, planned.anchor, names);
             let indent =
                 if planned.anchor == Anchor::Middle { 0.5 * (planned.extent - picture.list.width) } else { 0.0 };
             let at = left + pt(indent, -0.5 * picture.list.height);
@@ -135,11 +146,12 @@ fn draw_slot_headings(
     (planned, slots): (&ColumnPlan, &[Slot]),
     corner: Point,
     sizes: &Sizes,
+    names: ProcessNames<'_>,
 ) -> bool {
     let (width, item_count) = (planned.strip.map_or(0.0, |(_, width, _)| width), list.items.len());
     for (slot, position) in slots.iter().zip(0u16..) {
         let center = corner + pt(PADDING.x + (f32::from(position) + 0.5) * width, 0.75 * sizes.header);
-        slot_heading(table, column, *slot, width, sizes).draw_centered(list, center);
+        slot_heading(table, column, *slot, width, sizes, names).draw_centered(list, center);
     }
     list.items.len() > item_count
 }

@@ -4,7 +4,7 @@ use super::beside::{self, FULL_HEADING_SHARE, TableFrame};
 use super::model::{StateTable, TableCell, TableColumn, TableRow};
 use super::plan::{Planner, TablePlan};
 use super::samples::{ColumnSamples, Pairs, Samples, heading_of};
-use crate::model::ProcessId;
+use crate::model::{ProcessId, ProcessNames};
 use crate::scene::draw::display_list::{DisplayList, Stroke};
 use crate::scene::draw::path::{Rect, pt};
 use crate::scene::draw::theme::Tone;
@@ -113,9 +113,10 @@ pub fn draw(
     plan: &TablePlan,
     frame: &TableFrame<'_>,
     samples: &Samples,
+    names: ProcessNames<'_>,
 ) -> bool {
     if samples.other_roles.is_empty() {
-        return beside::draw(list, table, plan, frame);
+        return beside::draw(list, table, plan, frame, names);
     }
     let mut is_cut = false;
     let mut top = frame.area.y;
@@ -125,13 +126,13 @@ pub fn draw(
         let mut block = StateTable { columns: table.columns.clone(), rows: rows.to_vec() };
         block.rows.iter_mut().for_each(|row| row.is_outside_columns = false);
         let own_plan =
-            role_of(samples, rows[0].process).map(|role| recast(&mut block, &samples.other_roles[role], frame));
+            role_of(samples, rows[0].process).map(|role| recast(&mut block, &samples.other_roles[role], frame, names));
 
         if top > frame.area.y {
             list.line(pt(frame.area.x, top), pt(frame.area.right(), top), Stroke::new(Tone::Ink2, 1.0));
         }
         let own_frame = TableFrame { area: Rect { y: top, ..frame.area }, rows: middles, ..*frame };
-        is_cut |= beside::draw(list, &block, own_plan.as_ref().unwrap_or(plan), &own_frame);
+        is_cut |= beside::draw(list, &block, own_plan.as_ref().unwrap_or(plan), &own_frame, names);
         top = middles[middles.len() - 1] + 0.5 * frame.pitch;
         later_rows = rest;
     }
@@ -139,7 +140,7 @@ pub fn draw(
 }
 
 /// Gives a block the columns of this role, and returns their plan.
-fn recast(block: &mut StateTable, role: &RoleSamples, frame: &TableFrame<'_>) -> TablePlan {
+fn recast(block: &mut StateTable, role: &RoleSamples, frame: &TableFrame<'_>, names: ProcessNames<'_>) -> TablePlan {
     let planner = Planner {
         columns: &role.columns,
         pairs: Vec::new(),
@@ -149,7 +150,7 @@ fn recast(block: &mut StateTable, role: &RoleSamples, frame: &TableFrame<'_>) ->
         pitch: frame.pitch,
         sizes: frame.sizes,
     };
-    let plan = planner.beside(frame.area.right() - frame.left);
+    let plan = planner.beside(frame.area.right() - frame.left, names);
     block.columns = plan.columns.iter().map(|it| TableColumn { column: it.column, note: String::new() }).collect();
     block.rows.iter_mut().for_each(|row| role.tabulate(row, &plan));
     plan

@@ -3,6 +3,7 @@
 use orrery_core::internal::entry_count;
 
 use super::model::TableCell;
+use crate::model::ProcessNames;
 use crate::scene::draw::display_list::{Anchor, Dash, DisplayList, DrawItem, Fill, Stroke, Text};
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontWeight};
@@ -57,10 +58,17 @@ impl CellPicture {
 }
 
 /// Draws any cell but a log, slots, or a queue as boxes; those it writes as text. `name` goes before the value.
-pub fn cell_picture(cell: &TableCell, name: &str, room: Room, sizes: &Sizes, anchor: Anchor) -> CellPicture {
+pub fn cell_picture(
+    cell: &TableCell,
+    name: &str,
+    room: Room,
+    sizes: &Sizes,
+    anchor: Anchor,
+    names: ProcessNames<'_>,
+) -> CellPicture {
     let picture = match &cell.content {
         StateCell::Blank => return CellPicture::default(),
-        StateCell::Quorum { .. } if name.is_empty() => quorum(cell, room, sizes),
+        StateCell::Quorum { .. } if name.is_empty() => quorum(cell, room, sizes, names),
         StateCell::Gauge(item, percent) if name.is_empty() => gauge(item, *percent, room, sizes),
         StateCell::Versions(items) if name.is_empty() && !items.is_empty() => Some(versions(cell, room, sizes)),
         _ => None,
@@ -222,18 +230,18 @@ fn versions(cell: &TableCell, room: Room, sizes: &Sizes) -> CellPicture {
 }
 
 /// The width of a quorum's discs, if it has any in a cell that is this wide.
-pub fn discs_width(cell: &TableCell, room: f32) -> Option<f32> {
+pub fn discs_width(cell: &TableCell, room: f32, names: ProcessNames<'_>) -> Option<f32> {
     let StateCell::Quorum { members, needed, total, .. } = &cell.content else { return None };
     let width = f32::from(*total) * DISC_PITCH + if (1..*total).contains(needed) { LINE_GAP } else { 0.0 } - 3.0;
-    let has_short_names = members.iter().chain(&cell.awaited).all(|process| process.to_string().len() == 1);
+    let has_short_names = members.iter().chain(&cell.awaited).all(|process| names.of(process).to_string().len() == 1);
     (usize::from(*total) <= MAX_LANES && has_short_names && width + 2.0 * PADDING.x <= room).then_some(width)
 }
 
 /// One disc for each reply, with a line at the threshold. Returns `None` if there is no room for discs.
-fn quorum(cell: &TableCell, room: Room, sizes: &Sizes) -> Option<CellPicture> {
+fn quorum(cell: &TableCell, room: Room, sizes: &Sizes, names: ProcessNames<'_>) -> Option<CellPicture> {
     let StateCell::Quorum { members, needed, total, .. } = &cell.content else { return None };
     let (radius, line_gap) = (9.5, if (1..*total).contains(needed) { LINE_GAP } else { 0.0 });
-    let discs_width = discs_width(cell, room.0).filter(|_| !sizes.is_projector())?;
+    let discs_width = discs_width(cell, room.0, names).filter(|_| !sizes.is_projector())?;
     let caption = TextBlock::line([Span::new(cell.content.to_string(), sizes.small(), Tone::Ink1)]);
     // A completed tally can be slightly wider than those that the column was sized for.
     let has_room =
@@ -243,16 +251,18 @@ fn quorum(cell: &TableCell, room: Room, sizes: &Sizes) -> Option<CellPicture> {
     let mut list = DisplayList::new((discs_width.max(caption.width()) + 2.0 * PADDING.x).min(room.0), height);
     let fill = if *needed > 0 && members.len() >= usize::from(*needed) { Hue::Green } else { Hue::Slate };
     let font = Font::new(11.0).weight(FontWeight::Id);
-    let mut names = members.iter().chain(&cell.awaited);
+    let mut replying = members.iter().chain(&cell.awaited);
     for index in 0..*total {
         let x = PADDING.x + radius + f32::from(index) * DISC_PITCH + if index >= *needed { line_gap } else { 0.0 };
         let (center, is_member) = (pt(x, PADDING.y + radius + 1.0), usize::from(index) < members.len());
-        let name = names.next();
+        let name = replying.next();
         let edge = Stroke::new(Tone::Ink2, 1.0).dash(if name.is_some() { Dash::Of(2.5, 2.0) } else { Dash::None });
         list.circle(center, radius, is_member.then_some(Fill::Solid(Tone::Hue(fill))), (!is_member).then_some(edge));
         if let Some(name) = name {
             let tone = if is_member { Tone::OnHue(fill) } else { Tone::Ink1 };
-            list.text(Text::new(name.to_string(), center + pt(0.0, font.baseline_offset()), font, tone).middle());
+            list.text(
+                Text::new(names.of(name).to_string(), center + pt(0.0, font.baseline_offset()), font, tone).middle(),
+            );
         }
         if index == *needed && line_gap > 0.0 {
             let x = x - radius - 5.0;

@@ -61,7 +61,10 @@ fn follow_clock(
                     cell.content = timer_cell(world, host, names, clock.now);
                     None
                 }
-                _ => past.iter().map(|before| before.cell(&column.column)).find(|was| *was != cell.content),
+                _ => past
+                    .iter()
+                    .map(|before| before.cell(&column.column, recording.names()))
+                    .find(|was| *was != cell.content),
             };
             // A cell that isn't part of this process's own state was blank there all along.
             let is_own = |was: &StateCell| {

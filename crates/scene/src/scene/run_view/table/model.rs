@@ -2,10 +2,8 @@
 
 use std::borrow::Cow;
 
-use orrery_core::internal::with_process_names;
-
 use super::samples::{ColumnSamples, heading_of};
-use crate::model::{ProcessId, ReplyVerdict};
+use crate::model::{ProcessId, ProcessNames, ReplyVerdict};
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::run_view::outline::Outline;
 use crate::scene::run_view::rows::Reading;
@@ -85,7 +83,7 @@ impl StateTable {
     }
 
     /// Each change of the current step in words, such as "commitIndex of B: 2, was 0".
-    pub fn changes(&self) -> Vec<String> {
+    pub fn changes(&self, names: ProcessNames<'_>) -> Vec<String> {
         let of_row = |row: &TableRow| {
             let in_columns = self.columns.iter().map(|column| column.column.heading).zip(&row.cells);
             let named = in_columns.chain(row.pairs.iter().map(|(name, cell)| (*name, cell)));
@@ -93,7 +91,7 @@ impl StateTable {
                 let was = cell.was.as_ref()?.to_string();
                 let (name, was) =
                     (if name.is_empty() { "state" } else { name }, if was.is_empty() { "blank" } else { &was });
-                Some(format!("{name} of {}: {}, was {was}", row.process, cell.content))
+                Some(format!("{name} of {}: {}, was {was}", names.of(row.process), cell.content))
             };
             named.filter_map(change).collect::<Vec<_>>()
         };
@@ -105,7 +103,7 @@ impl StateTable {
 pub fn state_table(input: &SceneInput<'_>, outline: &Outline, processes: &[ProcessId]) -> StateTable {
     let wanted = wanted_columns(input, outline);
     let columns: Vec<StateColumn> = wanted.iter().map(|samples| samples.column).collect();
-    with_process_names(input.recording.process_names(), || table_of(input, outline, processes, &columns))
+    table_of(input, outline, processes, &columns)
 }
 
 /// The columns that the table shows if there is room.
@@ -154,7 +152,7 @@ pub fn table_of(
     if let Some((keeper, reading)) =
         keepers.max_by_key(|(process, _)| (badge(&input.world, *process), acting == Some(*process)))
     {
-        add_kept_cells(&mut table, keeper, reading, before.as_ref().filter(|_| acting == Some(keeper)));
+        add_kept_cells(&mut table, keeper, reading, before.as_ref().filter(|_| acting == Some(keeper)), input.names());
     }
     add_thresholds(&mut table);
     for (process, name, index) in outline.step(input.event).iter().flat_map(|step| &step.compared) {
@@ -184,10 +182,16 @@ fn badge(world: &World, process: ProcessId) -> Option<u32> {
 }
 
 /// Spreads the cells that one process keeps about the others over their rows.
-fn add_kept_cells(table: &mut StateTable, keeper: ProcessId, reading: &Reading, before: Option<&Reading>) {
+fn add_kept_cells(
+    table: &mut StateTable,
+    keeper: ProcessId,
+    reading: &Reading,
+    before: Option<&Reading>,
+    names: ProcessNames<'_>,
+) {
     for (name, process, content) in &reading.row.cells_about {
         let Some(index) = table.columns.iter().position(|column| column.column.name == *name) else { continue };
-        table.columns[index].note = format!("kept by {keeper}");
+        table.columns[index].note = format!("kept by {}", names.of(keeper));
         let was = before.map(|before| {
             let same = before.row.cells_about.iter().find(|(other, about, _)| other == name && about == process);
             same.map(|(.., cell)| cell.clone()).unwrap_or_default()
@@ -244,15 +248,16 @@ impl TableReader<'_> {
 
     fn live_row(&self, process: ProcessId, reading: &Reading, before: Option<&Reading>) -> TableRow {
         let (world, event) = (&self.input.world, self.input.event);
-        let content = |reading: &Reading, column: &StateColumn, event: u32| match reading.cell(column) {
-            StateCell::Blank if reading.row.pairs.is_empty() => self.derived_cell(process, column, event),
-            // Going on to the next tally or round isn't something that the following step does.
-            cell if event < self.input.event => cell,
-            cell => {
-                let finished = self.outline.finished_quorum(event, process, column.name);
-                finished.filter(|(at, _)| *at == event).map_or(cell, |(_, finished)| finished.clone())
-            }
-        };
+        let content =
+            |reading: &Reading, column: &StateColumn, event: u32| match reading.cell(column, self.input.names()) {
+                StateCell::Blank if reading.row.pairs.is_empty() => self.derived_cell(process, column, event),
+                // Going on to the next tally or round isn't something that the following step does.
+                cell if event < self.input.event => cell,
+                cell => {
+                    let finished = self.outline.finished_quorum(event, process, column.name);
+                    finished.filter(|(at, _)| *at == event).map_or(cell, |(_, finished)| finished.clone())
+                }
+            };
         let cell = |column: &StateColumn| match column.style {
             ColumnStyle::Timer(_) => TableCell::new(reading.cell_or_timer(column, world, process), None),
             _ => {
@@ -344,8 +349,8 @@ impl TableReader<'_> {
     /// subject, such as a later ballot, starts a different tally.
     fn would_count(&self, message: &InFlight, column: &StateColumn, subject: Option<&str>) -> bool {
         let (world, receiver) = (&self.input.world, message.id.to);
-        let is_collecting = |now: Reading| matches!(now.cell(column), StateCell::Quorum { .. });
-        match Reading::after_message(world, message).map(|later| later.cell(column)) {
+        let is_collecting = |now: Reading| matches!(now.cell(column, self.input.names()), StateCell::Quorum { .. });
+        match Reading::after_message(world, message).map(|later| later.cell(column, self.input.names())) {
             Some(StateCell::Quorum { members, subject: later, .. }) => {
                 members.contains(&message.id.from) && subject.is_none_or(|it| it == later)
             }
@@ -373,11 +378,11 @@ impl TableReader<'_> {
         let survives = |column: &StateColumn| column.is_on_disk && (!is_program(world) || on_disk.stores(column));
         let cell = |column: &StateColumn| match (
             survives(column) || on_disk.row.on_disk.contains(&column.name),
-            on_disk.cell(column),
+            on_disk.cell(column, self.input.names()),
         ) {
             (true, StateCell::Log { first, entries, .. }) => StateCell::Log { first, entries, committed: 0 },
             (true, cell) => cell,
-            (false, _) if last.cell(column) == StateCell::Blank => StateCell::Blank,
+            (false, _) if last.cell(column, self.input.names()) == StateCell::Blank => StateCell::Blank,
             (false, _) => StateCell::value("lost"),
         };
         let pair = |(name, cell): &(&'static str, StateCell)| {

@@ -11,6 +11,7 @@ use super::model::TableCell;
 use super::samples::{ColumnSamples, MAIN_COLUMNS, Pairs, Relevance};
 use super::strips::{ItemForm, MIN_CAPACITY, is_strip, item_text};
 use crate::model::ProcessId;
+use crate::model::ProcessNames;
 use crate::scene::draw::display_list::Anchor;
 use crate::scene::run_view::rich_text::text_width;
 use crate::scene::run_view::sizes::Sizes;
@@ -135,11 +136,11 @@ impl Planner<'_> {
     }
 
     /// The plan for a table to the right of the now line that is at most `room` wide, if that is possible.
-    pub fn beside(&self, room: f32) -> TablePlan {
+    pub fn beside(&self, room: f32, names: ProcessNames<'_>) -> TablePlan {
         let height = self.pitch - 4.0;
         let text_room = if self.is_live { room.min(LIVE_TEXT_WIDTH * self.sizes.scale) } else { room };
         let text_widths: Vec<f32> =
-            self.columns.iter().map(|samples| self.text_width(samples, (text_room, height))).collect();
+            self.columns.iter().map(|samples| self.text_width(samples, (text_room, height), names)).collect();
         let max_main = (room / (MIN_MAIN_WIDTH * self.sizes.scale)) as usize;
         let mut plan = self.first_that_fits(room, max_main, |kept| {
             // A short log is more useful with its commands than a last column is.
@@ -210,7 +211,7 @@ impl Planner<'_> {
     }
 
     /// The width that the cells which aren't boxes need.
-    fn text_width(&self, samples: &ColumnSamples, (room, height): Room) -> f32 {
+    fn text_width(&self, samples: &ColumnSamples, (room, height): Room, names: ProcessNames<'_>) -> f32 {
         let cells = samples.cells.iter().filter(|(cell, _)| !is_strip(cell));
         let width = |(cell, was): &(StateCell, Option<StateCell>)| {
             // In a low row, the old value goes after the new one. A live table has better uses for that width.
@@ -219,21 +220,22 @@ impl Planner<'_> {
             let cell = TableCell { was: Some(was.clone().unwrap_or_default()), ..TableCell::new(cell.clone(), None) };
             let widths = TEXT_WIDTHS.map(|width| (width * self.sizes.scale).min(room - column_gap(self.sizes)));
             let full_height = if let StateCell::Quorum { .. } = cell.content { &widths[1..] } else { &widths[..] };
-            let mut pictures = full_height
-                .iter()
-                .map(|width| (width, cell_picture(&cell, "", (*width, 4.0 * height), self.sizes, Anchor::Start)));
+            let mut pictures = full_height.iter().map(|width| {
+                (width, cell_picture(&cell, "", (*width, 4.0 * height), self.sizes, Anchor::Start, names))
+            });
             let fitting = pictures.find(|(_, picture)| {
                 !picture.is_cut && picture.list.height <= height.min(2.9 * self.sizes.value().size)
             });
-            fitting.map_or_else(|| self.low_width(&cell, &widths, height), |(_, picture)| picture.list.width + 1.0)
+            fitting
+                .map_or_else(|| self.low_width(&cell, &widths, height, names), |(_, picture)| picture.list.width + 1.0)
         };
         cells.map(width).fold(0.0, f32::max)
     }
 
     /// The width of a cell that is too high for its row in its usual form.
-    fn low_width(&self, cell: &TableCell, widths: &[f32], height: f32) -> f32 {
+    fn low_width(&self, cell: &TableCell, widths: &[f32], height: f32, names: ProcessNames<'_>) -> f32 {
         let mut pictures =
-            widths[1..].iter().map(|width| cell_picture(cell, "", (*width, height), self.sizes, Anchor::Start));
+            widths[1..].iter().map(|width| cell_picture(cell, "", (*width, height), self.sizes, Anchor::Start, names));
         pictures.find(|picture| !picture.is_cut).map_or(widths[widths.len() - 1], |picture| picture.list.width + 1.0)
     }
 
@@ -281,13 +283,13 @@ impl Planner<'_> {
     }
 
     /// The plan for a phone's table, which is under the now line and at most `room` high if that is possible.
-    pub fn below(&self, width: f32, room: f32) -> TablePlan {
+    pub fn below(&self, width: f32, room: f32, names: ProcessNames<'_>) -> TablePlan {
         let line = |(process, pairs): &&(ProcessId, Pairs)| {
             let picture = pairs_picture(&unchanged(pairs), (width - 60.0, 3.0 * ENTRY_HEIGHT), self.sizes);
             (*process, picture.list.height.max(ENTRY_HEIGHT) + 4.0)
         };
         let pair_lines: Vec<(ProcessId, f32)> = self.pairs.iter().map(line).collect();
-        let text_heights: Vec<f32> = self.columns.iter().map(|samples| self.text_height(samples)).collect();
+        let text_heights: Vec<f32> = self.columns.iter().map(|samples| self.text_height(samples, names)).collect();
         self.first_that_fits(room, MAIN_COLUMNS, |kept| {
             let plan = |max_length: u32| {
                 let column = |index: &usize| self.column_below(&self.columns[*index], text_heights[*index], max_length);
@@ -300,11 +302,11 @@ impl Planner<'_> {
         })
     }
 
-    fn text_height(&self, samples: &ColumnSamples) -> f32 {
+    fn text_height(&self, samples: &ColumnSamples, names: ProcessNames<'_>) -> f32 {
         let height = |(cell, _): &(StateCell, Option<StateCell>)| {
             let cell = TableCell { was: Some(StateCell::Blank), ..TableCell::new(cell.clone(), None) };
             let pictures = [36.0, 52.0, 66.0]
-                .map(|height| cell_picture(&cell, "", (self.pitch - 2.0, height), self.sizes, Anchor::Middle));
+                .map(|height| cell_picture(&cell, "", (self.pitch - 2.0, height), self.sizes, Anchor::Middle, names));
             let is_list = cell.content.items().len() > 1;
             pictures
                 .iter()

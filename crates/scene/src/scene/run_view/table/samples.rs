@@ -1,7 +1,7 @@
 //! The largest cells that each column has in a run. The table is sized so that these fit.
 
 use super::blocks::RoleSamples;
-use crate::model::{ProcessId, Set, interned};
+use crate::model::{ProcessId, ProcessNames, Set, interned};
 use crate::scene::run_view::rows::Reading;
 use crate::scene::words::narration::is_program;
 use crate::sim::{CellItem, ColumnStyle, StateCell, StateColumn, World};
@@ -178,7 +178,10 @@ impl Samples {
                 samples.column = samples.column.on_disk();
             }
             let column = samples.column;
-            samples.add(after.cell_or_timer(&column, world, process), before.map(|before| before.cell(&column)));
+            samples.add(
+                after.cell_or_timer(&column, world, process),
+                before.map(|before| before.cell(&column, world.names())),
+            );
             for (_, _, cell) in after.row.cells_about.iter().filter(|(name, ..)| *name == column.name) {
                 samples.is_kept_by_another = true;
                 samples.add(cell.clone(), None);
@@ -195,16 +198,23 @@ impl Samples {
 
     /// Takes note of the columns that a move or one of its consequences has changed, and adds those that are missing.
     /// Only the move itself adds a column that the algorithm declares as optional.
-    pub fn add_changed(&mut self, declared: &[StateColumn], [before, after]: [&Reading; 2], is_move: bool) {
+    pub fn add_changed(
+        &mut self,
+        declared: &[StateColumn],
+        [before, after]: [&Reading; 2],
+        is_move: bool,
+        names: ProcessNames<'_>,
+    ) {
         let is_timer = |column: &StateColumn| matches!(column.style, ColumnStyle::Timer(_));
-        let differs = |column: &StateColumn| !is_timer(column) && before.cell(column) != after.cell(column);
+        let differs =
+            |column: &StateColumn| !is_timer(column) && before.cell(column, names) != after.cell(column, names);
         for (index, column) in declared.iter().enumerate().filter(|(_, column)| is_move || !column.is_optional) {
             if !self.columns.iter().any(|known| known.column.name == column.name) && differs(column) {
                 let is_stored = after.stores(column);
                 let mut samples = ColumnSamples::new(if is_stored { column.on_disk() } else { *column }, false);
                 samples.is_added = true;
-                samples.add(before.cell(column), None);
-                samples.add(after.cell(column), Some(before.cell(column)));
+                samples.add(before.cell(column, names), None);
+                samples.add(after.cell(column, names), Some(before.cell(column, names)));
                 let comes_later =
                     |known: &ColumnSamples| declared[index..].iter().any(|it| it.name == known.column.name);
                 let position = self.columns.iter().position(comes_later);

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use orrery_core::internal::entry_count;
 
 use super::model::{StateTable, TableCell};
-use crate::model::ProcessId;
+use crate::model::{ProcessId, ProcessNames};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Stroke};
 use crate::scene::draw::path::{Rect, pt};
 use crate::scene::draw::text::FontWeight;
@@ -253,7 +253,14 @@ pub fn last_index(slot: Slot) -> u32 {
 }
 
 /// The number or the name over a position. It is bold if the current step is about that position.
-pub fn slot_heading(table: &StateTable, column: usize, slot: Slot, max_width: f32, sizes: &Sizes) -> TextBlock {
+pub fn slot_heading(
+    table: &StateTable,
+    column: usize,
+    slot: Slot,
+    max_width: f32,
+    sizes: &Sizes,
+    names: ProcessNames<'_>,
+) -> TextBlock {
     let cells = || table.rows.iter().map(|row| &row.cells[column]);
     let kind = cells().map(|cell| &cell.content).find(|content| is_strip(content));
     let text = match (kind, slot) {
@@ -261,7 +268,7 @@ pub fn slot_heading(table: &StateTable, column: usize, slot: Slot, max_width: f3
         (Some(StateCell::Log { .. }), Slot::Entry(index)) if cells().any(|cell| end_of(cell) > 1) => index.to_string(),
         (Some(StateCell::Log { .. }), Slot::Earlier(from, to)) => format!("{from}–{to}"),
         (Some(StateCell::Slots(all)), Slot::Entry(index)) => {
-            abbreviation(ProcessId(index as u16 - 1), all.len() as u16)
+            abbreviation(ProcessId(index as u16 - 1), all.len() as u16, names)
         }
         _ => String::new(),
     };

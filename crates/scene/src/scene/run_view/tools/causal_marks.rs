@@ -183,7 +183,7 @@ fn timestamp(input: &SceneInput<'_>, outline: &Outline, event: u32) -> Option<St
     Some(match timestamp {
         Timestamp::Lamport(clock) => clock.to_string(),
         Timestamp::Vector(vector) if input.process_count() > MAX_VECTOR_LEN => {
-            format!("{}: {}", point.process, vector.of(point.process))
+            format!("{}: {}", input.names().of(point.process), vector.of(point.process))
         }
         Timestamp::Vector(vector) => vector.to_string(),
         Timestamp::Hybrid(hybrid) => format!("({}, {})", Time(hybrid.latest), hybrid.count),

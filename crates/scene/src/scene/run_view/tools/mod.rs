@@ -12,8 +12,6 @@ pub mod causal_marks;
 
 pub mod forks;
 
-use orrery_core::internal::with_process_names;
-
 use super::diagram::events::Mark;
 use super::diagram::placer::Placer;
 use super::diagram::{self, Overlay};
@@ -59,26 +57,24 @@ pub fn timeline_view(
     tools: &TimelineTools<'_>,
     size: (f32, f32),
 ) -> RunPicture {
-    with_process_names(input.recording.process_names(), || {
-        let (mut geometry, plan) = Geometry::without_axis(input, outline, options, false, size);
-        // Unlike a question's cut, this one doesn't bring back the lanes that are left out.
-        let mut options = options.clone();
-        options.cuts.extend(tools.cut.clone());
-        options.kept_in_view.extend(tools.marks.numbered.iter().copied());
-        let ruler = Ruler::new(input, &options, tools, &geometry);
-        geometry.axis = match ruler.is_needed {
-            true => ruler.axis(input, outline, &options, &geometry),
-            false => geometry.axis_at(input, outline, &options, input.event),
-        };
-        geometry.span = ruler.span(input, &geometry);
-        let palettes = match &tools.overlaid {
-            Some(other) => Palette::of_forks([(input.recording, input.event), (other.recording, other.event)]),
-            None => [Palette::of(input), Palette::of(input)],
-        };
-        let layers = Layers { input, outline, tools, palettes, ruler: Some(ruler).filter(|ruler| ruler.is_needed) };
-        draw_around(input, outline, &options, (geometry, plan), size, &|list, geometry| {
-            diagram::draw_layered(list, input, outline, &options, geometry, (&layers.palettes[0], Some(&layers))).0
-        })
+    let (mut geometry, plan) = Geometry::without_axis(input, outline, options, false, size);
+    // Unlike a question's cut, this one doesn't bring back the lanes that are left out.
+    let mut options = options.clone();
+    options.cuts.extend(tools.cut.clone());
+    options.kept_in_view.extend(tools.marks.numbered.iter().copied());
+    let ruler = Ruler::new(input, &options, tools, &geometry);
+    geometry.axis = match ruler.is_needed {
+        true => ruler.axis(input, outline, &options, &geometry),
+        false => geometry.axis_at(input, outline, &options, input.event),
+    };
+    geometry.span = ruler.span(input, &geometry);
+    let palettes = match &tools.overlaid {
+        Some(other) => Palette::of_forks([(input.recording, input.event), (other.recording, other.event)]),
+        None => [Palette::of(input), Palette::of(input)],
+    };
+    let layers = Layers { input, outline, tools, palettes, ruler: Some(ruler).filter(|ruler| ruler.is_needed) };
+    draw_around(input, outline, &options, (geometry, plan), size, &|list, geometry| {
+        diagram::draw_layered(list, input, outline, &options, geometry, (&layers.palettes[0], Some(&layers))).0
     })
 }
 

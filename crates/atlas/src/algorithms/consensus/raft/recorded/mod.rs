@@ -15,6 +15,7 @@ use orrery_core::internal::{
 use orrery_core::recorded::RecordedRun;
 
 use super::Message;
+use crate::model::ProcessNames;
 use crate::sim::prelude::*;
 use crate::sim::recorded::{self, Delivery, LAB_PROPERTY};
 use crate::sim::{AlgorithmFacts, DynGlobalState, DynValue, FirstViolation, HandlerEffects, HandlerEnv, ProcessParts};
@@ -80,6 +81,10 @@ impl RecordedRaft {
 impl DynAlgorithm for RecordedRaft {
     fn facts(&self) -> &AlgorithmFacts<'_> {
         self.replay.facts()
+    }
+
+    fn names(&self) -> ProcessNames<'_> {
+        self.replay.names()
     }
 
     fn start(&self, env: &HandlerEnv, effects: &mut HandlerEffects) -> Rc<dyn DynValue> {
@@ -152,7 +157,7 @@ impl DynAlgorithm for RecordedRaft {
     }
 
     fn state_row(&self, state: &dyn DynValue, env: &LocalEnv) -> StateRow {
-        view::state_row(&self.lab, &self.shown(state), env)
+        view::state_row(&self.lab, &self.shown(state), env, self.replay.names())
     }
 
     fn parts(&self, state: &dyn DynValue, _: &LocalEnv) -> ProcessParts {

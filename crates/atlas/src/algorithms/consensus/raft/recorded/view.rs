@@ -4,7 +4,7 @@ use orrery_core::internal::{CallKind, Entry, Field, LabMessage, LabRun, ShownRol
 
 use super::super::card::ServerRole;
 use super::super::view::{VIEW, first_shown_index};
-use crate::model::interned;
+use crate::model::{ProcessNames, interned};
 use crate::sim::prelude::*;
 use crate::sim::{PartItem, ProcessParts};
 
@@ -76,7 +76,7 @@ fn last_entries(lab: &LabRun, state: &ShownState) -> (u32, Vec<CellItem>) {
     (first, entries)
 }
 
-pub(super) fn state_row(lab: &LabRun, state: &ShownState, env: &LocalEnv) -> StateRow {
+pub(super) fn state_row(lab: &LabRun, state: &ShownState, env: &LocalEnv, names: ProcessNames<'_>) -> StateRow {
     let quorum = |members: u64, subject: String| {
         let members = ProcessId::all(env.process_count).filter(|server| members & ShownState::bit(*server) != 0);
         StateCell::quorum(members, (env.process_count / 2 + 1, env.process_count), subject)
@@ -86,7 +86,7 @@ pub(super) fn state_row(lab: &LabRun, state: &ShownState, env: &LocalEnv) -> Sta
     let acknowledged = has_entry_to_count.then(|| quorum(state.acknowledged, format!("entry {}", state.counted_index)));
     let note = match state.leader {
         _ if !state.is_connected => "disconnected".to_owned(),
-        Some(leader) if state.role == ShownRole::Follower => format!("of leader {leader}"),
+        Some(leader) if state.role == ShownRole::Follower => format!("of leader {}", names.of(leader)),
         _ => String::new(),
     };
     let (first, entries) = last_entries(lab, state);

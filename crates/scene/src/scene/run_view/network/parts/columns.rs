@@ -5,7 +5,7 @@ use std::rc::Rc;
 use orrery_core::internal::{MAX_CELLS, PartForm, ProcessPart, entry_count, pips};
 
 use super::look::with_hue;
-use crate::model::ProcessId;
+use crate::model::{ProcessId, ProcessNames};
 use crate::scene::run_view::rows::{Reading, Readings};
 use crate::scene::run_view::table::strips::tint_of;
 use crate::sim::{CellItem, ColumnStyle, DynValue, LocalEnv, PartItem, StateCell, World};
@@ -26,7 +26,8 @@ pub fn fill_in_columns(
             other => *other == StateCell::Blank,
         };
         let cell = Some(cell_named(reading, world, name)).filter(|cell| !is_empty(cell));
-        *part = part_of(part.label, &cell.or_else(|| finished(name)).unwrap_or_default(), env.process_count);
+        *part =
+            part_of(part.label, &cell.or_else(|| finished(name)).unwrap_or_default(), env.process_count, world.names());
         part.column = Some(name);
     }
 }
@@ -37,10 +38,13 @@ fn cell_named(reading: &Reading, world: &World, name: &str) -> StateCell {
     }
     let column = world.algorithm().view_spec().columns.iter().find(|column| column.name == name);
     let style = column.map_or(ColumnStyle::Text, |column| column.style);
-    reading.variable(name).map(|variable| StateCell::of_variable(&variable.value, style)).unwrap_or_default()
+    reading
+        .variable(name)
+        .map(|variable| StateCell::of_variable(&variable.value, style, world.names()))
+        .unwrap_or_default()
 }
 
-fn part_of(label: &'static str, cell: &StateCell, process_count: u16) -> ProcessPart {
+fn part_of(label: &'static str, cell: &StateCell, process_count: u16, names: ProcessNames<'_>) -> ProcessPart {
     let folded_count = entry_count(cell.items()) - cell.items().len();
     let part = |form: PartForm, items: Vec<PartItem>| {
         let part = ProcessPart::new(label, form, items);
@@ -54,7 +58,7 @@ fn part_of(label: &'static str, cell: &StateCell, process_count: u16) -> Process
             let named = ProcessId::all(process_count).zip(items());
             let is_per_process =
                 cell.items().len() == usize::from(process_count) && process_count as usize <= MAX_CELLS;
-            let name = |(process, item): (ProcessId, PartItem)| item.under(process).color_of(process);
+            let name = |(process, item): (ProcessId, PartItem)| item.under(names.of(process)).color_of(process);
             part(PartForm::Cells, if is_per_process { named.map(name).collect() } else { items() })
         }
         StateCell::Versions(versions) => {

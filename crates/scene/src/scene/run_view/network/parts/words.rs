@@ -1,6 +1,6 @@
 //! The parts in words, as columns of the table that screen readers get.
 
-use orrery_core::internal::{PartForm, ProcessPart, with_process_names};
+use orrery_core::internal::{PartForm, ProcessPart};
 
 use super::cast::PartsReader;
 use crate::model::ProcessId;
@@ -27,7 +27,7 @@ pub fn add_part_columns(table: &mut StateTable, input: &SceneInput<'_>, outline:
             let in_columns = table.columns[..own_count].iter().any(|known| known.column.name == name);
             if pairs.is_empty() { in_columns } else { pairs.iter().any(|(known, _)| *known == name) }
         };
-        let texts = with_process_names(input.recording.process_names(), || {
+        let texts = {
             let data = reader.shown(process, input.world.true_time(), true).unwrap_or_default();
             let fill = data.fill.map(|fill| (FILL_HEADING, fill.text));
             let label = |part: &ProcessPart| if part.label.is_empty() { UNLABELED_HEADING } else { part.label };
@@ -35,7 +35,7 @@ pub fn add_part_columns(table: &mut StateTable, input: &SceneInput<'_>, outline:
             fill.into_iter()
                 .chain(missing.map(|it| (label(it), part_text(it, input, is_question_open))))
                 .collect::<Vec<_>>()
-        });
+        };
         for (label, text) in texts.into_iter().filter(|(_, text)| !text.is_empty()) {
             add_cell(table, (index, own_count), label, text);
         }
@@ -83,12 +83,13 @@ fn part_text(part: &ProcessPart, input: &SceneInput<'_>, is_question_open: bool)
         PartForm::Clock { reading, .. } => time_text(reading),
         PartForm::Belief { about, claim } => {
             format!(
-                "{first} (about {about}{})",
+                "{first} (about {}{})",
+                input.names().of(about),
                 if !is_question_open && is_wrong(input, about, claim) { ", wrong" } else { "" }
             )
         }
         PartForm::Outline(ref members) if members.is_empty() => String::new(),
-        PartForm::Outline(ref members) => format!("{first}: {}", StateCell::list(members)),
+        PartForm::Outline(ref members) => format!("{first}: {}", StateCell::list(input.names().of_each(members))),
         PartForm::Key(position) => format!("{first} at {position}"),
         PartForm::Column(_) | PartForm::Hidden { .. } => String::new(),
     }
