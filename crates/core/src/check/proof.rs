@@ -20,26 +20,31 @@ pub(super) trait SearchSpace: TransitionSystem {
 
 /// Evidence that one search has judged every state within its bounds, and that none of them is a violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Exhausted(());
+pub(super) struct Exhausted {
+    /// A tuple struct would be `null` in JSON, which reads back as no evidence.
+    seal: (),
+}
 
 impl Exhausted {
     /// The evidence for these properties, if the search has it.
     pub fn of<S: SearchSpace>(search: &Search<S>, mut properties: Range<usize>) -> Option<Exhausted> {
         let is_clean = properties.all(|property| !search.has_found(property) && !search.system.is_capped(property));
-        (is_clean && search.is_exhausted()).then_some(Exhausted(()))
+        (is_clean && search.is_exhausted()).then_some(Exhausted { seal: () })
     }
 }
 
 /// Evidence that no run within the reported bounds violates a property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Proof(());
+pub struct Proof {
+    seal: (),
+}
 
 impl Proof {
     /// Takes one entry for each search that the verdict needs. There must be at least one, and none may be missing.
     pub(super) fn of(needed: impl IntoIterator<Item = Option<Exhausted>>) -> Option<Proof> {
         let mut needed = needed.into_iter().peekable();
         needed.peek()?;
-        needed.all(|search| search.is_some()).then_some(Proof(()))
+        needed.all(|search| search.is_some()).then_some(Proof { seal: () })
     }
 }
 
@@ -108,6 +113,14 @@ mod tests {
         let mut search = Search::new(counter, order, limits);
         search.run_for(1_000);
         Exhausted::of(&search, 0..1)
+    }
+
+    #[test]
+    fn the_evidence_of_a_web_worker_survives_json() {
+        let whole = evidence(Counter::default(), SearchOrder::Breadth, SearchLimits::default());
+        let sent = serde_json::to_string(&(whole, Proof::of([whole]))).unwrap();
+        let (exhausted, proof): (Option<Exhausted>, Option<Proof>) = serde_json::from_str(&sent).unwrap();
+        assert!(exhausted.is_some() && proof.is_some(), "{sent}");
     }
 
     #[test]
