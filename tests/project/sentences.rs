@@ -90,7 +90,8 @@ fn interfere(session: &mut Session, said: &mut Said) {
     session.handle(ActMessage::Action(Action::Fault(Fault::Drop { message })));
     listen(session, said);
     session.handle(CompareMessage::Toggle);
-    for event in session.playback.event..session.recording().len().min(session.playback.event + 24) {
+    let other = session.comparison.compare.map_or(0, |compare| session.run.branches.get(compare.other).recording.len());
+    for event in (session.playback.event..other).take(24) {
         said.insert((Form::Sentences, session.sentence_of(HitTarget::Other(event))));
     }
     session.handle(CompareMessage::Explain);
@@ -259,7 +260,7 @@ fn whatever_is_said_about_a_run_is_a_sentence_about_its_processes() {
         for shipped in (entry.scenarios)() {
             let name = format!("{} {}", entry.card.id, shipped.id);
             let algorithm = entry.algorithm(&shipped.plan);
-            let processes = algorithm.process_names().unwrap_or_default();
+            let processes = algorithm.names().0;
             let names = algorithm.kinds().iter().map(|kind| kind.name).chain([entry.card.name]);
             let names = names.chain(processes.iter().map(String::as_str));
             let kinds = names.flat_map(|name| name.split([' ', '(', ')', '-'])).map(str::to_owned).collect();

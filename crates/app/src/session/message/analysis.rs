@@ -21,9 +21,9 @@ pub enum CompareMessage {
     Align(Alignment),
     Twin(Option<ProcessId>),
     Explain,
-    /// Seeks to this event of the compared fork, or of the abandoned future.
+    /// Seeks to this event of the compared fork.
     Other(u32),
-    /// Shows or hides the abandoned future.
+    /// Overlays the run as it went before the last change, or ends that comparison.
     Ghost,
 }
 

@@ -30,7 +30,7 @@ pub enum Input {
     Arena(ArenaMessage),
     /// Asks about causality.
     Causality(CausalityMessage),
-    /// Comparison of two branches, and the future that a fork has abandoned.
+    /// Comparison of two branches.
     Compare(CompareMessage),
     /// Shows only what one process can know, or everything.
     Lens(LensMessage),

@@ -142,7 +142,7 @@ fn long_run_size(number: u64, rules: &Rules) -> Option<u32> {
     is_long.then_some(size as u32)
 }
 
-/// Whether the event of this move is a client's request, and not a directive that is encoded as one.
+/// Whether the event of this move is a client's request.
 fn is_request(steps: &[ReplayStep]) -> bool {
     matches!(steps.last(), Some(ReplayStep::Act(action)) if action.is_request())
 }

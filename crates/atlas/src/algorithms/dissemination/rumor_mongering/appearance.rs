@@ -9,6 +9,7 @@ impl Appearance for RumorMongering {
     const TAKEAWAY: &'static str = "Gossip reaches most processes in O(log N) rounds, but it can miss a few of them.";
     const NEXT: &'static str = "plumtree";
     const GAUGES: &'static [Gauge<Self>] = &[
+        // With a single rumor, the total of this gauge is the number of processes that have it.
         ("rumors_heard", |process| process.known.len()),
         ("rumors_spreading", |process| process.infective_items().count()),
     ];
@@ -109,7 +110,6 @@ impl Appearance for RumorMongering {
     }
 }
 
-/// With a single rumor, the total of this gauge is the number of processes that have it.
 impl Variables for RumorMongering {
     fn variables(&self) -> Vec<Variable> {
         let Self { known, quiet_rounds, is_timer_armed, round_offset: _, fixed_partners: partners, options: _ } = self;
