@@ -104,6 +104,8 @@ const ROWS = [
   { name: "the home page", pages: ["Home"], path: "", read: (page) => page.title(), expected: /^Orrery/ },
   { name: "an algorithm's scenarios", pages: ["Scenarios"], path: "?algorithm=raft&page=scenarios", read: (page) => page.title(), expected: /Scenarios: Raft/ },
   { name: "an algorithm's code", pages: ["Code"], path: "?algorithm=raft&page=code", read: (page) => page.title(), expected: /Code: Raft/ },
+  { name: "a comparison", pages: ["Comparison"], path: "?compare=commit-no-failure", read: (page) => page.title(), expected: /commit/i },
+  { name: "a program's charts", pages: ["Charts"], path: "?algorithm=retry-storm&scenario=storm", read: (page) => page.locator(".measures-slider").count().then(String), expected: /^[1-9]/ },
   { name: "a lesson's idea", pages: ["Idea"], path: "#lesson=snapshots", read: (page) => page.title(), expected: /Cuts and snapshots/ },
   {
     name: "a run's step and picture",
@@ -416,7 +418,6 @@ for (const row of ROWS) {
     if (row.isDialog) await row.find(page);
     await assertShown(page, "after a reload");
 
-    // Create keeps the run in the session, while the home page opens one of its own.
     for (const link of row.endsWithBack ? [] : ["Create", "Orrery"]) {
       await leaveAndGoBack(page, link);
       if (row.isDialog) await row.find(page);

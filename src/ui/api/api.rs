@@ -13,6 +13,7 @@ use crate::scene::draw::theme::Theme;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::session::address::{part_address, part_message};
 use crate::session::outside;
+use crate::session::route::Page;
 use crate::session::{
     ActMessage, BranchMessage, ExportColours, ExportOptions, ExportViews, Input, Picture, PlaybackMessage, RunMessage,
     Session, Shown,
@@ -99,10 +100,18 @@ fn open(text: String) -> Result<(), JsValue> {
 pub(in crate::ui) fn change_session<T>(mutate: impl FnOnce(&mut Session) -> Result<T, String>) -> Result<T, JsValue> {
     with_session(|session, on_change| {
         session.borrow_mut().adopt_run();
+        let position = |session: &Session| (session.run.branch, session.playback.event);
+        let before = position(&session.borrow());
         let result = match KEEPS_NARRATION.get() {
             true => mutate(&mut session.borrow_mut()),
             false => session.borrow_mut().without_narration(mutate),
         };
+
+        // A script that moves the run wants it to be seen, so charts or a comparison make way.
+        let is_hidden = session.borrow().current_route().page.has_own_runs();
+        if is_hidden && position(&session.borrow()) != before {
+            session.borrow_mut().handle(Input::Go(Page::Run.into()));
+        }
         on_change.emit(());
         result
     })

@@ -266,7 +266,9 @@ impl Address {
 
     /// Asks for [`AppMessage::WriteAddress`] shortly after the last change, and at intervals while the run plays.
     pub fn schedule_write(&mut self, session: &Session, link: &Scope<App>) {
-        if self.write_timer.is_none() || !session.playback.playing || session.is_live() {
+        // Charts and comparisons play on clocks of their own, whose ticks must not put the write off either.
+        let may_be_playing = self.route.page.has_own_runs() || session.playback.playing && !session.is_live();
+        if self.write_timer.is_none() || !may_be_playing {
             let link = link.clone();
             self.write_timer = Some(Timeout::new(WRITE_DELAY_MS, move || link.send_message(AppMessage::WriteAddress)));
         }

@@ -8,7 +8,7 @@ use crate::document::Document;
 use crate::lesson::LectureItem;
 use crate::session::message::address::split_address;
 use crate::session::message::route::Page;
-use crate::session::message::{ChartsMessage, Input, RunMessage, SpeakerMessage, WorkMessage};
+use crate::session::message::{ChartsMessage, Input, OpenMessage, RunMessage, SpeakerMessage, WorkMessage};
 use crate::session::response::{Response, SessionChange};
 use crate::session::shown::Shown;
 
@@ -151,7 +151,7 @@ fn state_of_run(shown: &Shown, view: View) -> ChartState {
 /// Opens a run message by message.
 fn watch(document: &Document) -> Response {
     match document.to_json() {
-        Ok(file) => Response::send(RunMessage::Open(file)),
+        Ok(file) => Response::send(RunMessage::Opening(OpenMessage::Begin(file))),
         Err(error) => Response::refuse(error.to_string()),
     }
 }

@@ -69,12 +69,18 @@ impl Stage<'_> {
         self.feedback.notice = Some(Notice { text, bad: false });
     }
 
+    /// Stops waiting for a run, a question, or a lesson that was asked for.
+    pub(in crate::session) fn cancel_opening(&mut self) {
+        *self.awaited = None;
+        self.run.opening = None;
+        self.waiting.pending_beat = None;
+        self.waiting.pending_link = None;
+    }
+
     /// Opens another run. The browser's Back button can return to the previous one.
     pub(in crate::session) fn open_run(&mut self, next: Shown) {
         self.run.left = self.fragment();
-        // Cancel whatever was pending to be opened.
-        (*self.awaited, self.run.opening) = (None, None);
-        (self.waiting.pending_beat, self.waiting.pending_link) = (None, None);
+        self.cancel_opening();
         // In a playground with a state picture or a chart, the choice only says what is beside the network.
         if self.live.is_some() && self.recording().algorithm().picture_title().is_some() || self.has_chart() {
             self.pins.picture.take_if(|picture| *picture != Picture::Timeline);

@@ -3,7 +3,9 @@
 use crate::lesson::LectureItem;
 use crate::session::message::address::split_address;
 use crate::session::message::route::Page;
-use crate::session::message::{Input, Panel, PanelMessage, RunMessage, SideBySideMessage, SpeakerMessage, WorkMessage};
+use crate::session::message::{
+    Input, OpenMessage, Panel, PanelMessage, RunMessage, SideBySideMessage, SpeakerMessage, WorkMessage,
+};
 use crate::session::response::{Response, SessionChange};
 use crate::session::shown::Shown;
 use crate::side_by_side::change::ChangeForm;
@@ -91,7 +93,7 @@ impl SideBySide {
             }
             (SideBySideMessage::OpenAlone(side), Some(viewer)) => {
                 match viewer.comparison.file_of(side, viewer.step()) {
-                    Ok(file) => Response::send(RunMessage::Open(file)),
+                    Ok(file) => Response::send(RunMessage::Opening(OpenMessage::Begin(file))),
                     Err(error) => Response::refuse(error.to_string()),
                 }
             }

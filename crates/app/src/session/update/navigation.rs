@@ -52,6 +52,7 @@ impl Session {
     }
 
     pub(super) fn go_home(&mut self) {
+        self.stage().cancel_opening();
         self.show_page(Page::Home);
         self.disown_run();
     }

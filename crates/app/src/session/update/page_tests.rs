@@ -3,10 +3,11 @@
 use crate::charts::state::View;
 use crate::charts::viewer::ChartMessage;
 use crate::lesson::{Lecture, LectureItem, LectureStep};
+use crate::question::QuestionRef;
 use crate::session::route::{Page, Route};
 use crate::session::{
     ChartsMessage, Drawer, FileRequest, Input, LectureId, LectureMessage, PageAddress, Panel, PanelMessage,
-    PresentMessage, RunMessage, Session, SideBySideMessage, SpeakerMessage,
+    PresentMessage, QuestionMessage, RunMessage, Session, SideBySideMessage, SpeakerMessage,
 };
 use crate::side_by_side::viewer::ViewerMessage;
 
@@ -143,4 +144,28 @@ fn a_damaged_slide_says_so_and_adds_no_parameter_to_the_address() {
     assert_eq!(address(&session), "?compare=missing");
     session.handle(PresentMessage::On);
     assert_eq!(page(&session), Page::Run);
+}
+
+#[test]
+fn escape_lifts_the_blank_screen_of_a_comparison_and_keeps_its_slide() {
+    let mut session = on_page("raft", "two-crowns");
+    session.handle(SideBySideMessage::Open(COMPARISON.to_owned()));
+    session.handle(LectureMessage::AddShown);
+    session.handle(Input::Speaker(SpeakerMessage::PresentFrom(LectureId::Own(0), 0)));
+    session.handle(PresentMessage::Curtain);
+
+    session.handle(PanelMessage::Close);
+    assert_eq!(page(&session), Page::Comparison);
+    assert!(session.view.presenting.is_some_and(|presenting| !presenting.curtain));
+}
+
+#[test]
+fn going_home_stops_waiting_for_a_question() {
+    let mut session = on_page("raft", "two-crowns");
+    let question = QuestionRef { algorithm: Some("paxos".to_owned()), scenario: "two-proposers".to_owned(), index: 0 };
+    session.handle(QuestionMessage::Open(question));
+    assert!(session.awaited_question().is_some());
+
+    session.handle(Input::Go(Page::Home.into()));
+    assert!(session.awaited_question().is_none());
 }

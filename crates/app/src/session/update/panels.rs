@@ -39,7 +39,7 @@ impl Session {
             stage.view.panel = Panel::None;
             stage.view.keymap.awaits = None;
             features.explore.open();
-        } else if page.lies_over_run() || page.has_own_runs() {
+        } else if page.lies_over_run() || page.has_own_runs() && stage.view.presenting.is_none() {
             self.set_page(Page::Run);
         } else if stage.selection.split.open || stage.drawer.is_some() && !stage.selection.group.is_empty() {
             end_split(stage);
