@@ -106,9 +106,8 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
     let report_on = |index| property_report(&staged_check, &world, index, goals[index], &results[index], timed_out);
     let reports = (0..goals.len()).map(report_on).collect();
     let mut report = Report::new(reports, staged_check.totals(), seconds, world.plan(), &**world.algorithm());
-    report.alike = symmetric_queries(&staged_check)
-        .find_map(|query| query.symmetry.as_ref())
-        .map(|symmetry| symmetry.members(world.names()));
+    let used_symmetry = symmetric_queries(&staged_check).find_map(|query| query.symmetry.as_ref());
+    report.alike = used_symmetry.map(|symmetry| symmetry.members(world.names()));
     let has_found = results.iter().any(|answer| matches!(answer, PropertyResult::Found(_)));
     let has_violation = has_found && !witness;
     if !has_violation {

@@ -264,14 +264,15 @@ pub fn event_record(walked: &WalkedEvent<'_>, narration: Option<NarratedStep>) -
         }
         sent.iter_mut().for_each(|sent| sent.fields.restore_numbers(&program, &sent.message));
     }
+    let names = walked.recording.names();
     Event {
         n: walked.event,
         at_us: row.at.0,
-        process: row.at_process().map(|process| walked.recording.names().of(process).to_string()),
+        process: row.at_process().map(|process| names.of(process).to_string()),
         kind: row.kind.word(),
         message: message.map(|(kind, _, _)| kind.to_owned()),
-        from: message.map(|(_, from, _)| walked.recording.names().of(from).to_string()),
-        to: message.map(|(_, _, to)| walked.recording.names().of(to).to_string()),
+        from: message.map(|(_, from, _)| names.of(from).to_string()),
+        to: message.map(|(_, _, to)| names.of(to).to_string()),
         label: walked.executed_labels(),
         lamport: row.lamport,
         hybrid: walked.stamps.map(|stamps| (stamps.hybrid.latest, stamps.hybrid.count)),

@@ -1,6 +1,6 @@
 //! Named sections, the part of a file or link in which the format grows from version 4 on.
 //!
-//! `Document`, `Plan`, and `Exercise` are released and can't gain fields, so a new kind of content gets a section of its
+//! Earlier releases refuse an unknown field without saying why, so a new kind of content gets a section of its
 //! own. A reader that doesn't know a section refuses the document and names the section, because a run that opened
 //! without it would not be the run that was shared. That is why a new section doesn't need a new format version.
 

@@ -215,20 +215,17 @@ impl Judge {
         right_indices: &[u16],
         values: &[GivenAnswer],
     ) -> String {
+        let names = self.run.names();
         let event = match values {
             [] => event,
             [GivenAnswer::Event(event)] => Some(*event),
             [GivenAnswer::Number(number)] => return format!("In this run, the answer is {number}."),
             values => {
                 let describe = |given: &GivenAnswer| match given {
-                    GivenAnswer::Process(process) => vec![self.run.names().of(process).to_string()],
-                    GivenAnswer::Order(order) => self.run.names().of_each(order),
+                    GivenAnswer::Process(process) => vec![names.of(process).to_string()],
+                    GivenAnswer::Order(order) => names.of_each(order),
                     GivenAnswer::Message(message) => {
-                        vec![format!(
-                            "the message from {} to {}",
-                            self.run.names().of(message.from),
-                            self.run.names().of(message.to)
-                        )]
+                        vec![format!("the message from {} to {}", names.of(message.from), names.of(message.to))]
                     }
                     _ => Vec::new(),
                 };
@@ -242,7 +239,7 @@ impl Judge {
         if let (Some(process), Some((_, sentence))) =
             (process, event.and_then(|event| indications_at(&self.run, event).pop()))
         {
-            return format!("In this run, {} {sentence}.", self.run.names().of(process));
+            return format!("In this run, {} {sentence}.", names.of(process));
         }
         match right_indices.first().and_then(|index| question.answers.get(usize::from(*index))) {
             Some(answer) => format!("In this run, the answer is “{}”.", answer.text),

@@ -98,11 +98,12 @@ impl ProgramAlgorithm {
 
     fn cell_of(&self, datum: &Datum, style: Option<CellStyle>, prefix: &str) -> StateCell {
         let (program, symbols) = (self.program(), &self.program().symbol_names);
+        let names = self.setup.names();
         let source = |value: &Datum| {
             if self.is_own {
-                value.to_shown_source(symbols, false, self.setup.names())
+                value.to_shown_source(symbols, false, names)
             } else {
-                value.to_short_source(symbols, self.setup.names())
+                value.to_short_source(symbols, names)
             }
         };
         let item = |item: &Datum| CellItem::new(prefix.to_owned() + &source(item.first_field().unwrap_or(item)));
@@ -132,10 +133,10 @@ impl ProgramAlgorithm {
             }
             (Some(CellStyle::Text), _) => StateCell::value(source(datum)),
             _ => {
-                let value = datum.to_annotated_value(style == Some(CellStyle::Time), symbols, self.setup.names());
+                let value = datum.to_annotated_value(style == Some(CellStyle::Time), symbols, names);
                 match (style_of(&value, self.setup.process_count), datum) {
                     (ColumnStyle::Text, Datum::List(_)) if self.is_own => StateCell::value(source(datum)),
-                    (style, _) => StateCell::of_variable(&value, style, self.setup.names()),
+                    (style, _) => StateCell::of_variable(&value, style, names),
                 }
             }
         }

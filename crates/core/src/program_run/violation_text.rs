@@ -123,6 +123,7 @@ impl ProgramAlgorithm {
         only: Option<&[ProcessId]>,
     ) -> Option<String> {
         let program = self.program();
+        let names = self.setup.names();
         let describe_process = |(process, host): (ProcessId, &Rc<Host>)| {
             only.is_none_or(|only| only.contains(&process)).then_some(())?;
             let role = self.setup.role_of(process);
@@ -133,18 +134,15 @@ impl ProgramAlgorithm {
                     Some(state) => state.variables.get(usize::from(*slot))?,
                     None => stored_value(program, host, *slot)?,
                 };
-                let text =
-                    value.to_shown_source(&program.symbol_names, program.holds_times(role, *slot), self.setup.names());
+                let text = value.to_shown_source(&program.symbol_names, program.holds_times(role, *slot), names);
                 Some(format!("{} = {text}", self.names.variable_name(*slot)))
             });
             let assignments = assignments.collect::<Vec<_>>().join(", ");
             match state {
-                Some(_) => {
-                    (!assignments.is_empty()).then(|| format!("{}: {assignments}", self.setup.names().of(process)))
-                }
+                Some(_) => (!assignments.is_empty()).then(|| format!("{}: {assignments}", names.of(process))),
                 None if crashed_read != Some(process) => None,
-                None if assignments.is_empty() => Some(format!("{} is down", self.setup.names().of(process))),
-                None => Some(format!("{} is down, with {assignments} on its disk", self.setup.names().of(process))),
+                None if assignments.is_empty() => Some(format!("{} is down", names.of(process))),
+                None => Some(format!("{} is down, with {assignments} on its disk", names.of(process))),
             }
         };
         let mut descriptions: Vec<String> =

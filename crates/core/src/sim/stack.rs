@@ -427,19 +427,19 @@ impl DynAlgorithm for LinkLayer {
         let mut variables = self.inner().variables(&**algorithm);
         let list = |items: Vec<String>| Value::List(items.into_iter().map(Value::text).collect());
         let unacked = links.outboxes.iter().filter(|(_, outbox)| !outbox.unacked.is_empty());
-        let unacked =
-            unacked.map(|(to, outbox)| format!("{} for {}", outbox.unacked.len(), self.names().of(to))).collect();
+        let names = self.names();
+        let unacked = unacked.map(|(to, outbox)| format!("{} for {}", outbox.unacked.len(), names.of(to))).collect();
         let name = if self.stack.kind == LinkAbstraction::Stubborn { "sent" } else { "unacknowledged" };
         let mut link_variables = vec![Variable::volatile(name, list(unacked))];
         if self.stack.kind != LinkAbstraction::Stubborn {
             let delivered = links.inboxes.iter().map(|((from, _), inbox)| {
                 let (in_order, held_count) = (inbox.next_expected, inbox.out_of_order.values().flatten().count());
                 match (inbox.out_of_order.len(), held_count) {
-                    (0, _) => format!("{in_order} sent by {}", self.names().of(from)),
+                    (0, _) => format!("{in_order} sent by {}", names.of(from)),
                     (early, 0) => {
-                        format!("{in_order} in order and {early} out of order, sent by {}", self.names().of(from))
+                        format!("{in_order} in order and {early} out of order, sent by {}", names.of(from))
                     }
-                    (_, held_count) => format!("{in_order} sent by {}, {held_count} held back", self.names().of(from)),
+                    (_, held_count) => format!("{in_order} sent by {}, {held_count} held back", names.of(from)),
                 }
             });
             link_variables.push(Variable::volatile("delivered", list(delivered.collect())));

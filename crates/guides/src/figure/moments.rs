@@ -43,6 +43,7 @@ pub fn moments(
 
 fn describe_network(input: &SceneInput<'_>) -> String {
     let mut text = format!("A network of {} processes.", input.process_count());
+    let names = input.names();
     match input.world.shape(None) {
         Some(Shape::Tree(tree)) => {
             for link in &tree.links {
@@ -51,14 +52,14 @@ fn describe_network(input: &SceneInput<'_>) -> String {
                     TreeLinkKind::Branch => "is linked to",
                     TreeLinkKind::Lazy | TreeLinkKind::Unused => continue,
                 };
-                text += &format!(" {} {relation} {}.", input.names().of(link.ends.0), input.names().of(link.ends.1));
+                text += &format!(" {} {relation} {}.", names.of(link.ends.0), names.of(link.ends.1));
             }
         }
         Some(Shape::Ring(ring)) => {
             text.extend(
                 ring.nodes
                     .iter()
-                    .map(|node| format!(" {} is at {} on the ring.", input.names().of(node.process), node.position)),
+                    .map(|node| format!(" {} is at {} on the ring.", names.of(node.process), node.position)),
             );
         }
         None => {}

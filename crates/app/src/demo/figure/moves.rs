@@ -106,16 +106,17 @@ impl LiveFigure {
 
     fn label(&self, choice: Move) -> Option<String> {
         let run = self.shown_run();
+        let names = self.session.names();
         match choice {
-            Move::Crash(process) => Some(format!("Crash {}", self.session.names().of(ProcessId(process)))),
-            Move::Restart(process) => Some(format!("Restart {}", self.session.names().of(ProcessId(process)))),
+            Move::Crash(process) => Some(format!("Crash {}", names.of(ProcessId(process)))),
+            Move::Restart(process) => Some(format!("Restart {}", names.of(ProcessId(process)))),
             Move::Drop(serial) => {
                 let row = self.droppable(serial)?;
                 Some(format!(
                     "Drop {} from {} to {}",
                     message_name(&**run.algorithm(), row.kind),
-                    self.session.names().of(row.id.from),
-                    self.session.names().of(row.id.to)
+                    names.of(row.id.from),
+                    names.of(row.id.to)
                 ))
             }
         }

@@ -106,6 +106,7 @@ fn differences(
 ) -> (Vec<DifferenceView>, usize) {
     let worlds = [recordings[0].world_at(playheads[0]), recordings[1].world_at(playheads[1])];
     let mut rows = Vec::new();
+    let names = shown.names();
     for process in ProcessId::all(recordings[0].plan().processes) {
         let mut push_if_different = |variable: String, values: [String; 2]| {
             if values[0] != values[1] {
@@ -116,15 +117,12 @@ fn differences(
         push_if_different("role".to_owned(), worlds.each_ref().map(|world| sentence::condition(world, process)));
         for variable in &one {
             let counterpart = other.iter().find(|it| (it.name, it.layer) == (variable.name, variable.layer));
-            let counterpart = counterpart.map_or("–".to_owned(), |it| abridged_text(&it.value, shown.names()));
-            push_if_different(variable.name.to_owned(), [abridged_text(&variable.value, shown.names()), counterpart]);
+            let counterpart = counterpart.map_or("–".to_owned(), |it| abridged_text(&it.value, names));
+            push_if_different(variable.name.to_owned(), [abridged_text(&variable.value, names), counterpart]);
         }
         for variable in &other {
             if !one.iter().any(|it| (it.name, it.layer) == (variable.name, variable.layer)) {
-                push_if_different(
-                    variable.name.to_owned(),
-                    ["–".to_owned(), abridged_text(&variable.value, shown.names())],
-                );
+                push_if_different(variable.name.to_owned(), ["–".to_owned(), abridged_text(&variable.value, names)]);
             }
         }
     }
@@ -134,6 +132,7 @@ fn differences(
 }
 
 fn knowledge_view(shown: &Shown, process: ProcessId, comparison: &RunComparison, other_playhead: u32) -> KnowledgeView {
+    let who = shown.names().of(process);
     let other = shown.comparison.compare.map_or(shown.run.branch, |compare| compare.other);
     let recordings = [shown.recording(), &shown.run.branches.get(other).recording];
     let history_match = comparison.local_history_match(process, [shown.playback.event, other_playhead]);
@@ -147,24 +146,16 @@ fn knowledge_view(shown: &Shown, process: ProcessId, comparison: &RunComparison,
                 1 => "has seen one event, which is the same in both".to_owned(),
                 count => format!("has seen the same {count} events in both"),
             };
-            format!("{} can't tell the runs apart yet. Since they diverged, it {seen}.", shown.names().of(process))
+            format!("{who} can't tell the runs apart yet. Since they diverged, it {seen}.")
         }
         [Some(one), Some(two)] => {
-            format!("{} can tell the runs apart. In {} In {}", shown.names().of(process), event(0, one), event(1, two))
+            format!("{who} can tell the runs apart. In {} In {}", event(0, one), event(1, two))
         }
         [Some(one), None] => {
-            format!(
-                "{} has seen more events in one run. The first extra event is in {}",
-                shown.names().of(process),
-                event(0, one)
-            )
+            format!("{who} has seen more events in one run. The first extra event is in {}", event(0, one))
         }
         [None, Some(two)] => {
-            format!(
-                "{} has seen more events in one run. The first extra event is in {}",
-                shown.names().of(process),
-                event(1, two)
-            )
+            format!("{who} has seen more events in one run. The first extra event is in {}", event(1, two))
         }
     };
     let chosen = shown.comparison.compare.is_some_and(|compare| compare.twin == Some(process));

@@ -37,61 +37,45 @@ impl GradedStep<'_> {
     fn sentences(&self) -> Option<String> {
         let (recording, row) = (self.shown.recording(), &self.replayed.step.row);
         let me = row.process;
+        let names = self.shown.names();
+        let who = names.of(me);
         Some(match (row.kind, recording.act(self.event)) {
             (_, Some(Action::Directive(Directive::LoopStarts))) => {
                 format!("A loop starts here. {}", self.run.loop_sentence()?)
             }
             (_, Some(Action::Directive(Directive::LoopRepeats | Directive::LoopContinues))) => self.loop_end()?,
-            (EventKind::Request, Some(&Action::Request { offer, argument, .. })) => self.handling(format!(
-                "{} is asked to {}.",
-                self.shown.names().of(me),
-                self.run.request_text(offer, argument, self.shown.names())?
-            )),
+            (EventKind::Request, Some(&Action::Request { offer, argument, .. })) => {
+                self.handling(format!("{who} is asked to {}.", self.run.request_text(offer, argument, names)?))
+            }
             (EventKind::Deliver, _) => {
                 let (message, from, _) = self.message()?;
-                self.handling(format!("{} receives {message} from {}.", self.shown.names().of(me), self.name(from)))
+                self.handling(format!("{who} receives {message} from {}.", self.name(from)))
             }
             (EventKind::Fire, _) => self.handling(match self.timer(row.timer) {
-                Some(timer) => format!("{} times out on its {timer} timer.", self.shown.names().of(me)),
-                None => format!("{} finishes its work.", self.shown.names().of(me)),
+                Some(timer) => format!("{who} times out on its {timer} timer."),
+                None => format!("{who} finishes its work."),
             }),
-            (EventKind::Recover, _) => self.handling(format!(
-                "{} restarts with {}. It has lost its timers and all other state.",
-                self.shown.names().of(me),
-                self.disk()
-            )),
-            (EventKind::Crash, _) => format!("{} crashes with {}.", self.shown.names().of(me), self.disk()),
+            (EventKind::Recover, _) => self
+                .handling(format!("{who} restarts with {}. It has lost its timers and all other state.", self.disk())),
+            (EventKind::Crash, _) => format!("{who} crashes with {}.", self.disk()),
             (EventKind::CrashArmed, _) => {
                 let mut later = recording.rows(self.event, recording.last());
                 let (crash, _) = later.find(|(_, row)| row.process == me && row.has(flags::CRASHED))?;
                 format!(
-                    "No code runs yet. Orrery schedules {} to crash partway through its handler at step {crash}.",
-                    self.shown.names().of(me)
+                    "No code runs yet. Orrery schedules {who} to crash partway through its handler at step {crash}."
                 )
             }
             (EventKind::Drop, _) => {
                 let (message, from, to) = self.message()?;
-                format!(
-                    "The network loses {message} from {} to {}.",
-                    self.shown.names().of(from),
-                    self.shown.names().of(to)
-                )
+                format!("The network loses {message} from {} to {}.", names.of(from), names.of(to))
             }
             (EventKind::Duplicate, _) => {
                 let (message, from, to) = self.message()?;
-                format!(
-                    "The network duplicates {message} from {} to {}.",
-                    self.shown.names().of(from),
-                    self.shown.names().of(to)
-                )
+                format!("The network duplicates {message} from {} to {}.", names.of(from), names.of(to))
             }
             (EventKind::LostAtCrashed, _) => {
                 let (message, from, to) = self.message()?;
-                format!(
-                    "{message} from {} to {to} is lost because {to} is down.",
-                    self.shown.names().of(from),
-                    to = self.shown.names().of(to)
-                )
+                format!("{message} from {} to {to} is lost because {to} is down.", names.of(from), to = names.of(to))
             }
             _ => return None,
         })

@@ -49,8 +49,8 @@ fn traced_values(shown: &Shown) -> Vec<Vec<(&'static str, TracedValue)>> {
     let recording = shown.recording();
     let start = recording.world_at(0);
     let initial: Vec<_> = ProcessId::all(start.plan().processes).map(|it| surviving_variables(&start, it)).collect();
-    let at_start =
-        |variable: &Variable| (variable.name, TracedValue { text: variable.value.to_text(shown.names()), since: 0 });
+    let names = shown.names();
+    let at_start = |variable: &Variable| (variable.name, TracedValue { text: variable.value.to_text(names), since: 0 });
     let mut values: Vec<Vec<_>> = initial.iter().map(|own| own.iter().map(at_start).collect()).collect();
 
     for (event, row) in recording.rows(0, shown.playback.event) {
@@ -58,9 +58,9 @@ fn traced_values(shown: &Shown) -> Vec<Vec<(&'static str, TracedValue)>> {
         let current = surviving_variables(&recording.world_at(event), process);
         for (declared, (name, value)) in initial[process.index()].iter().zip(&mut values[process.index()]) {
             let text = match current.iter().find(|variable| variable.name == *name) {
-                Some(variable) => variable.value.to_text(shown.names()),
+                Some(variable) => variable.value.to_text(names),
                 // The process has crashed before its first write to disk.
-                None if declared.durable => declared.value.to_text(shown.names()),
+                None if declared.durable => declared.value.to_text(names),
                 None => "(lost)".to_owned(),
             };
             if text != value.text {

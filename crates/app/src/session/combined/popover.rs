@@ -149,10 +149,11 @@ fn message_contents(shown: &Shown, serial: u32, tells_arrival: bool) -> Option<P
     let (recording, event) = (shown.recording(), shown.playback.event);
     let row = recording.message(serial).filter(|row| row.sent <= event)?;
     let spec = recording.algorithm().view_spec();
+    let names = shown.names();
     let entry = |(name, value): &(&'static str, _)| {
-        let boxes = Some(StateCell::of_variable(value, ColumnStyle::Queue, shown.names()))
+        let boxes = Some(StateCell::of_variable(value, ColumnStyle::Queue, names))
             .filter(|cell| cell.items().len() <= MAX_BOXES);
-        let value = boxes.unwrap_or_else(|| StateCell::value(abridged_text(value, shown.names())));
+        let value = boxes.unwrap_or_else(|| StateCell::value(abridged_text(value, names)));
         Entry { id: name, name, value, was: None, meaning: spec.meaning(name), is_pinned: None }
     };
     let entries: Vec<Entry> = message_fields(recording, serial, event).iter().map(entry).collect();
@@ -160,9 +161,9 @@ fn message_contents(shown: &Shown, serial: u32, tells_arrival: bool) -> Option<P
     let in_flight = input.world.message(row.id).filter(|message| !message.held && !message.waits);
     let is_timed = tells_arrival && in_flight.is_some() && shown.lens.viewpoint().is_none() && !row.moved;
     let whereabouts = sentence::message(&input, serial);
-    let route = format!(" from {} to {}", shown.names().of(row.id.from), shown.names().of(row.id.to));
+    let route = format!(" from {} to {}", names.of(row.id.from), names.of(row.id.to));
     let fate = whereabouts.rsplit_once(&route).map_or("", |(_, fate)| fate.trim_matches([',', ':', '.', ' ']));
-    let mut status = format!("From {} to {} · {fate}", shown.names().of(row.id.from), shown.names().of(row.id.to));
+    let mut status = format!("From {} to {} · {fate}", names.of(row.id.from), names.of(row.id.to));
     if is_timed {
         let micros = row.due.since(input.world.now()).div_ceil(MILLISECOND) * MILLISECOND;
         status += &format!(", due in {}", short::short_duration(micros));

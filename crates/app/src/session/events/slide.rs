@@ -66,17 +66,18 @@ impl Shown {
         let serial = recording.row(later).map(|row| row.message);
         let id = serial.and_then(|serial| recording.message(serial)).map(|message| message.id);
         let process_of = |event| order.point(event).map(|point| point.process);
+        let names = self.names();
         match (id, cause.is_some_and(|cause| cause.event == earlier)) {
             (Some(id), true) if blocker < event => {
-                format!("must come after {} is sent (step {blocker})", id.to_text(self.names()))
+                format!("must come after {} is sent (step {blocker})", id.to_text(names))
             }
-            (Some(id), true) => format!("must come before {} is received (step {blocker})", id.to_text(self.names())),
+            (Some(id), true) => format!("must come before {} is received (step {blocker})", id.to_text(names)),
             _ if blocker == 0 => "must come after the start".to_owned(),
             _ => {
                 let relation = if blocker < event { "after" } else { "before" };
                 match process_of(blocker).filter(|_| process_of(blocker) == process_of(event)) {
                     Some(process) => {
-                        format!("must come {relation} step {blocker} on the same process, {}", self.names().of(process))
+                        format!("must come {relation} step {blocker} on the same process, {}", names.of(process))
                     }
                     None => {
                         let what = sentence::event(recording, blocker);

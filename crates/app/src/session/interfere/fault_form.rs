@@ -188,15 +188,16 @@ fn message_group(shown: &Shown, world: &World) -> Option<GroupView> {
     let forgeries = world.algorithm().forgeries().iter().zip(0..);
     let forgeries = forgeries.map(|(name, forgery)| (format!("Forge: {name}"), Fault::Forge { message, forgery }));
     let senders = ProcessId::all(world.plan().processes.min(MAX_LISTED_PROCESSES));
-    let claims = senders
-        .map(|sender| (format!("Impersonate {}", shown.names().of(sender)), Fault::Impersonate { message, sender }));
+    let names = shown.names();
+    let claims =
+        senders.map(|sender| (format!("Impersonate {}", names.of(sender)), Fault::Impersonate { message, sender }));
     let lies = forgeries.chain(claims).map(|(name, fault)| fault_button(world, name, fault));
     let corrupt = fault_button(world, "Corrupt".to_owned(), Fault::Corrupt { message });
     // A process's view doesn't reveal who is Byzantine.
     let lies = lies.filter(|button| button.refused.is_none() && shown.lens.viewpoint().is_none());
     Some(GroupView {
         name: "Message",
-        state: format!("{} to {}", shown.names().of(message.from), shown.names().of(message.to)),
+        state: format!("{} to {}", names.of(message.from), names.of(message.to)),
         hint: "To forge a message, first make its sender Byzantine. To impersonate another process, also turn off \
              “Authenticated senders” in Settings.",
         fields: Vec::new(),
@@ -346,29 +347,23 @@ fn crash_point_group(shown: &Shown, world: &World, process: ProcessId) -> GroupV
 
 fn link_group(shown: &Shown, world: &World, process: ProcessId) -> GroupView {
     let (from, to) = target_link(shown, process);
+    let names = shown.names();
+    let from_name = names.of(from);
+    let to_name = names.of(to);
     let process_count = world.plan().processes;
     GroupView {
         name: "Link",
-        state: format!("{} to {}", shown.names().of(from), shown.names().of(to)),
+        state: format!("{from_name} to {to_name}"),
         hint: "",
         fields: vec![
-            choice_field("Other end", "", FieldId::Peer, process_names(process_count, shown.names()), to.index()),
+            choice_field("Other end", "", FieldId::Peer, process_names(process_count, names), to.index()),
             in_transit_field(shown),
         ],
         acts: vec![
-            form_button(
-                shown,
-                world,
-                FormAction::CutOneWay,
-                format!("Cut {}→{}", shown.names().of(from), shown.names().of(to)),
-            ),
+            form_button(shown, world, FormAction::CutOneWay, format!("Cut {from_name}→{to_name}")),
             form_button(shown, world, FormAction::CutBothWays, "Cut both ways".into()),
             form_button(shown, world, FormAction::HealLink, "Heal".into()),
-            fault_button(
-                world,
-                format!("Heal only {}→{}", shown.names().of(from), shown.names().of(to)),
-                Fault::Heal { from, to, both: false },
-            ),
+            fault_button(world, format!("Heal only {from_name}→{to_name}"), Fault::Heal { from, to, both: false }),
         ],
     }
 }

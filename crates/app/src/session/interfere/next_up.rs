@@ -74,8 +74,9 @@ impl Shown {
     fn next_up_row(&self, world: &World, choice: NextAction) -> NextUpRow {
         let algorithm = world.algorithm().clone();
         let possible = choice.refused.is_none();
+        let names = world.names();
         let note = match (&choice.refused, choice.due) {
-            (Some(reason), _) => reason.to_text(world.names()),
+            (Some(reason), _) => reason.to_text(names),
             (None, Some(due)) if due <= world.now() => "now".to_owned(),
             (None, Some(due)) => format!("in {}", crate::model::Time(due.since(world.now()))),
             (None, None) => "when you choose it".to_owned(),
@@ -89,7 +90,7 @@ impl Shown {
                 let kind = in_flight.and_then(|in_flight| algorithm.kinds().get(usize::from(in_flight.kind)));
                 let family = kind.map_or(MessageFamily::Control, |kind| kind.family);
                 let name = in_flight.map_or("message", |in_flight| message_name(&*algorithm, in_flight.kind));
-                let text = format!("{name} {}→{}", world.names().of(message.from), world.names().of(message.to));
+                let text = format!("{name} {}→{}", names.of(message.from), names.of(message.to));
                 (NextUpKind::Message(family, sign), text, serial)
             }
             Action::Fire { process, timer } => {

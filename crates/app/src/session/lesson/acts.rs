@@ -63,8 +63,9 @@ fn target_message<'a>(world: &'a World, action: &Action) -> Option<&'a InFlight>
 
 pub(super) fn candidate_acts(world: &World, action_kind: ActionKind) -> Vec<(String, Action)> {
     let processes = || ProcessId::all(world.plan().processes);
+    let names = world.names();
     let for_each_process = |fault: fn(ProcessId) -> Fault| {
-        processes().map(|process| (world.names().of(process).to_string(), Action::Fault(fault(process)))).collect()
+        processes().map(|process| (names.of(process).to_string(), Action::Fault(fault(process)))).collect()
     };
     match action_kind {
         ActionKind::Crash => for_each_process(|process| Fault::Crash { process }),
@@ -76,9 +77,8 @@ pub(super) fn candidate_acts(world: &World, action_kind: ActionKind) -> Vec<(Str
             let singletons = all.iter().map(|process| vec![*process]);
             // Of larger groups, only the first n processes are offered.
             let prefixes = (2..all.len().saturating_sub(1)).map(|count| all[..count].to_vec());
-            let isolate = |group: Vec<ProcessId>| {
-                (sentence::members(&group, world.names()), Action::Fault(Fault::Isolate { group }))
-            };
+            let isolate =
+                |group: Vec<ProcessId>| (sentence::members(&group, names), Action::Fault(Fault::Isolate { group }));
             singletons.chain(prefixes).map(isolate).collect()
         }
         ActionKind::Heal => vec![("every link".to_owned(), Action::Fault(Fault::HealAll))],
@@ -86,10 +86,7 @@ pub(super) fn candidate_acts(world: &World, action_kind: ActionKind) -> Vec<(Str
             let links =
                 processes().flat_map(|from| processes().map(move |to| (from, to))).filter(|(from, to)| from != to);
             let cut = |(from, to)| {
-                (
-                    format!("{}→{}", world.names().of(from), world.names().of(to)),
-                    Action::Fault(Fault::Cut { from, to, both: false }),
-                )
+                (format!("{}→{}", names.of(from), names.of(to)), Action::Fault(Fault::Cut { from, to, both: false }))
             };
             links.map(cut).collect()
         }
@@ -104,7 +101,7 @@ pub(super) fn candidate_acts(world: &World, action_kind: ActionKind) -> Vec<(Str
             });
             let labelled_act = |(process, timer)| {
                 (
-                    format!("{}: {}", world.names().of(process), world.algorithm().timer_name(timer)),
+                    format!("{}: {}", names.of(process), world.algorithm().timer_name(timer)),
                     Action::Fire { process, timer },
                 )
             };
@@ -119,7 +116,7 @@ pub(super) fn candidate_acts(world: &World, action_kind: ActionKind) -> Vec<(Str
                     ActionKind::Delay => Action::Fault(Fault::Delay { message: id, micros: DELAY_US }),
                     _ => Action::Fault(Fault::Drop { message: id }),
                 };
-                (format!("{kind} {}→{}", world.names().of(id.from), world.names().of(id.to)), action)
+                (format!("{kind} {}→{}", names.of(id.from), names.of(id.to)), action)
             };
             messages_in_flight(world).map(labelled_act).collect()
         }

@@ -1,7 +1,7 @@
 //! Private messages that a response can name. They never come from the page.
 //!
 //! A feature sends one to itself when it has to look at the run again after its changes have been made. It sends one
-//! to another feature when no released message says what it needs.
+//! to another feature when no `Input` says what it needs.
 
 use crate::trace::Decision;
 

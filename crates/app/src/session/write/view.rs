@@ -255,11 +255,12 @@ fn line_sentence(shown: &Shown, line: u16) -> String {
             None => counts.push((*process, 1)),
         }
     }
+    let names = shown.names();
     let at = |(process, times): &(ProcessId, usize)| match times {
         _ if *process == NO_PROCESS => "at the start".to_owned(),
-        1 => format!("once at {}", shown.names().of(process)),
-        2 => format!("twice at {}", shown.names().of(process)),
-        times => format!("{times} times at {}", shown.names().of(process)),
+        1 => format!("once at {}", names.of(process)),
+        2 => format!("twice at {}", names.of(process)),
+        times => format!("{times} times at {}", names.of(process)),
     };
     let places = listed(&counts.iter().map(at).collect::<Vec<_>>());
     let limit = lines::search_limit(shown);
@@ -271,7 +272,7 @@ fn line_sentence(shown: &Shown, line: u16) -> String {
         1 if counts[0].0 == NO_PROCESS => "This line ran at the start.".to_owned(),
         1 => format!("This line has run {places}{when}."),
         _ if counts.len() == 1 => {
-            format!("This line has run {total} times{when}, all at {}.", shown.names().of(counts[0].0))
+            format!("This line has run {total} times{when}, all at {}.", names.of(counts[0].0))
         }
         _ => format!("This line has run {total} times{when}: {places}."),
     }

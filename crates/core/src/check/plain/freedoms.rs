@@ -238,16 +238,17 @@ impl Explanation<'_> {
     fn note_initial_draws(&mut self, start: &World) {
         let restart = || drop(World::new(start.algorithm().clone(), start.plan().clone(), &mut Step::default()));
         let mut chosen = watch_choices(&mut { restart });
+        let names = start.names();
         let prescribed = start.plan().script.iter().filter_map(|entry| match entry.act.directive()? {
             Directive::InitialDraw(process, DrawOutcome::Number(number)) => {
-                Some(format!("{} draws {number}", start.names().of(process)))
+                Some(format!("{} draws {number}", names.of(process)))
             }
             Directive::InitialDraw(process, DrawOutcome::DelayNumber(number)) => {
-                Some(format!("{} draws {} for a delay", start.names().of(process), delay_text(number)))
+                Some(format!("{} draws {} for a delay", names.of(process), delay_text(number)))
             }
             Directive::InitialDraw(process, outcome) => {
                 let index = chosen.iter().position(|it| (it.0, it.1) == (process, outcome))?;
-                Some(format!("{} chooses {}", start.names().of(process), chosen.remove(index).2))
+                Some(format!("{} chooses {}", names.of(process), chosen.remove(index).2))
             }
             _ => None,
         });

@@ -119,20 +119,16 @@ fn explain(store: &Store, candidates: &[Rc<Transaction>], other_orders: &str) ->
         }
     }
     let Some((client, read, right)) = wrong else { return other_orders.to_owned() };
-    let (action, right) = (
-        read.describe(&store.program, store.setup.names()),
-        right.to_short_source(&store.program.symbol_names, store.setup.names()),
-    );
+    let names = store.setup.names();
+    let (action, right) =
+        (read.describe(&store.program, names), right.to_short_source(&store.program.symbol_names, names));
     let is_source = |operation: &Operation| operation.verb == Verb::Write && operation.values == read.values;
     let is_written = candidates.iter().any(|transaction| transaction.operations.iter().any(is_source));
     if matches!(&read.values[..], [key, value] if !is_written && value_at(&store.initial, key) != value) {
-        return format!(
-            "{} {action} and commits, but no committed transaction wrote that value",
-            store.setup.names().of(client)
-        );
+        return format!("{} {action} and commits, but no committed transaction wrote that value", names.of(client));
     }
     format!(
         "{} {action}, but running the transactions in commit order gives {right}, and {other_orders}",
-        store.setup.names().of(client)
+        names.of(client)
     )
 }

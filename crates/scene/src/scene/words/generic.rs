@@ -2,6 +2,7 @@
 
 use orrery_core::internal::{Directive, compact_sort, listed};
 
+use super::fault::{clock_rate_text, clock_step_text};
 use super::narration::{MAX_REASON_CHARS, request_caption};
 use super::sentence;
 use super::telling::{MAX_SENTENCE_CHARS, has_new_disk};
@@ -195,9 +196,9 @@ fn process_fault(recording: &Recording, event: u32, row: &EventRow) -> Option<Na
 /// What a fault does to a clock, such as "jumps 50 ms forward".
 fn clock_change(recording: &Recording, event: u32) -> String {
     match recording.act(event) {
-        Some(Action::Fault(Fault::StepClock { micros, .. })) => format!("jumps {}", sentence::clock_step_text(*micros)),
+        Some(Action::Fault(Fault::StepClock { micros, .. })) => format!("jumps {}", clock_step_text(*micros)),
         Some(Action::Fault(Fault::SlewClock { ppm: 0, .. })) => "returns to the correct rate".to_owned(),
-        Some(Action::Fault(Fault::SlewClock { ppm, .. })) => format!("now runs {}", sentence::clock_rate_text(*ppm)),
+        Some(Action::Fault(Fault::SlewClock { ppm, .. })) => format!("now runs {}", clock_rate_text(*ppm)),
         _ => "changes".to_owned(),
     }
 }
@@ -205,13 +206,11 @@ fn clock_change(recording: &Recording, event: u32) -> String {
 fn message_fault(recording: &Recording, row: &EventRow) -> Option<Narration> {
     let message = recording.message(row.message)?;
     let (from, to, name) = (message.id.from, message.id.to, noun_of_kind(recording, message.kind));
+    let from = recording.names().of(from);
+    let to = recording.names().of(to);
     let (fate, reason) = match row.kind {
         EventKind::LostAtCrashed => {
-            return Some(Narration::routine(format!(
-                "{}’s {name} to {to} is lost because {to} is down.",
-                recording.names().of(from),
-                to = recording.names().of(to)
-            )));
+            return Some(Narration::routine(format!("{from}’s {name} to {to} is lost because {to} is down.")));
         }
         EventKind::Omitted => {
             ("is never handled", "This is an omission failure: the receiver is up, but it misses the message.")
@@ -230,29 +229,20 @@ fn message_fault(recording: &Recording, row: &EventRow) -> Option<Narration> {
         EventKind::Forge => ("is forged", "Its contents differ from what a correct process would have sent."),
         _ => return None,
     };
-    Some(Narration::new(
-        format!("{}’s {name} to {} {fate}.", recording.names().of(from), recording.names().of(to)),
-        reason,
-    ))
+    Some(Narration::new(format!("{from}’s {name} to {to} {fate}."), reason))
 }
 
 fn ignored(recording: &Recording, row: &EventRow, replayed: &ReplayedEvent) -> Option<Narration> {
     let (process, reason) = (row.at_process()?, replayed.step.effects.ignored?.reason);
+    let process = recording.names().of(process);
     let headline = match (row.kind, recording.message(row.message)) {
         (EventKind::Deliver, Some(message)) => {
             let name = noun_of_kind(recording, message.kind);
             let copy = if message.id.copy > 0 { "a duplicate of " } else { "" };
-            format!(
-                "{} ignores {copy}{}’s {name}.",
-                recording.names().of(process),
-                recording.names().of(message.id.from)
-            )
+            format!("{process} ignores {copy}{}’s {name}.", recording.names().of(message.id.from))
         }
-        (EventKind::Request, _) => format!("{} rejects the request.", recording.names().of(process)),
-        (EventKind::Fire, _) if row.sent == 0 => format!(
-            "{process}’s timer expires, but {process} has nothing to do.",
-            process = recording.names().of(process)
-        ),
+        (EventKind::Request, _) => format!("{process} rejects the request."),
+        (EventKind::Fire, _) if row.sent == 0 => format!("{process}’s timer expires, but {process} has nothing to do."),
         _ => return None,
     };
     let mut narration = Narration::routine(headline);
@@ -308,11 +298,12 @@ fn crash_in_handler(recording: &Recording, event: u32, row: &EventRow, replayed:
 
 fn network_fault(recording: &Recording, event: u32) -> Option<Narration> {
     let Action::Fault(fault) = recording.act(event)? else { return None };
+    let names = recording.names();
     let sides = |group: &[ProcessId]| {
         let all = ProcessId::all(recording.plan().processes);
         (
-            group_name(group, recording.names()),
-            group_name(&all.filter(|process| !group.contains(process)).collect::<Vec<_>>(), recording.names()),
+            group_name(group, names),
+            group_name(&all.filter(|process| !group.contains(process)).collect::<Vec<_>>(), names),
         )
     };
     let partition = |group: &[ProcessId]| {
@@ -342,8 +333,7 @@ fn network_fault(recording: &Recording, event: u32) -> Option<Narration> {
             (format!("The network splits into {} groups.", groups.len()), reason)
         }
         Fault::Partition { groups, one_way: true, in_transit } => {
-            let (group, others) =
-                (group_name(groups.first()?, recording.names()), group_name(groups.get(1)?, recording.names()));
+            let (group, others) = (group_name(groups.first()?, names), group_name(groups.get(1)?, names));
             let outcome = if *in_transit == CutPolicy::Wait { "are held back" } else { "stop getting through" };
             (format!("Messages from {group} to {others} {outcome}."), one_way_reason)
         }
@@ -351,32 +341,24 @@ fn network_fault(recording: &Recording, event: u32) -> Option<Narration> {
         Fault::Partition { groups, in_transit, .. }
             if groups.concat().len() < usize::from(recording.plan().processes) =>
         {
-            let (near, far) =
-                (group_name(groups.first()?, recording.names()), group_name(groups.get(1)?, recording.names()));
+            let (near, far) = (group_name(groups.first()?, names), group_name(groups.get(1)?, names));
             (format!("The network separates {near} from {far}, but not from the others."), fate(in_transit))
         }
         Fault::Partition { groups, in_transit, .. } => (partition(groups.first()?), fate(in_transit)),
         Fault::Cut { from, to, both: true } => (
-            format!("The link between {} and {} fails.", recording.names().of(from), recording.names().of(to)),
+            format!("The link between {} and {} fails.", names.of(from), names.of(to)),
             "Messages on this link are lost in both \
                 directions.",
         ),
-        Fault::Cut { from, to, both: false } => (
-            format!(
-                "Messages from {} to {} stop getting through.",
-                recording.names().of(from),
-                recording.names().of(to)
-            ),
-            one_way_reason,
-        ),
-        Fault::Heal { from, to, both: true } => (
-            format!("The link between {} and {} works again.", recording.names().of(from), recording.names().of(to)),
-            "",
-        ),
-        Fault::Heal { from, to, both: false } => (
-            format!("Messages from {} to {} get through again.", recording.names().of(from), recording.names().of(to)),
-            "",
-        ),
+        Fault::Cut { from, to, both: false } => {
+            (format!("Messages from {} to {} stop getting through.", names.of(from), names.of(to)), one_way_reason)
+        }
+        Fault::Heal { from, to, both: true } => {
+            (format!("The link between {} and {} works again.", names.of(from), names.of(to)), "")
+        }
+        Fault::Heal { from, to, both: false } => {
+            (format!("Messages from {} to {} get through again.", names.of(from), names.of(to)), "")
+        }
         Fault::HealAll => {
             ("The network heals.".to_owned(), "All links work again, but messages that were lost stay lost.")
         }

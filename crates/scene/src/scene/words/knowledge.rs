@@ -50,13 +50,14 @@ pub(in crate::scene) fn news_note(viewpoint: &Viewpoint, other: ProcessId) -> St
 
 /// A process as a sentence, as far as it is known.
 pub fn known_status_line(viewpoint: &Viewpoint, world: &World, process: ProcessId) -> String {
+    let names = world.names();
     if viewpoint.never_heard_of(process) {
-        return last_heard_sentence(viewpoint, process, world.names());
+        return last_heard_sentence(viewpoint, process, names);
     }
-    let status = format!("{}: {}", world.names().of(process), sentence::role_and_badge(world, process));
+    let status = format!("{}: {}", names.of(process), sentence::role_and_badge(world, process));
     if process == viewpoint.process {
         status
     } else {
-        format!("Last known status of {status}. {}", last_heard_sentence(viewpoint, process, world.names()))
+        format!("Last known status of {status}. {}", last_heard_sentence(viewpoint, process, names))
     }
 }

@@ -1,12 +1,12 @@
 //! Every event, message and action in words: for screen readers, the event list, tooltips and the inspector.
 
-use orrery_core::internal::{arguments_text, chosen_element, compact_sort, listed, percent, sent_serials};
+use orrery_core::internal::{arguments_text, chosen_element, compact_sort, listed, sent_serials};
 
+use super::fault::{clock_rate_text, clock_step_text, describe_fault};
 use super::generic::{message_name, message_noun};
 use super::mentions::{self, EventDetails, describe_sends, name_with_verdict, with_receivers};
 use super::{knowledge, recorded};
-use crate::faults::{ByzantineStrategy, EffectFilter, Fault};
-use crate::links::CutPolicy;
+use crate::faults::Fault;
 use crate::model::{IndicationKind, ProcessId, ProcessNames};
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::input::delivery;
@@ -31,12 +31,12 @@ pub(super) fn event_with_details(recording: &Recording, number: u32, details: &E
         }
         return with_full_stop(sentence);
     }
-    let who = recording.names().of(row.process);
+    let names = recording.names();
+    let who = names.of(row.process);
     let sent = recording.message(row.message);
     let name = |row: &MessageRow| mentions::name(kind_name(recording, row), details.message.as_ref());
-    let name_and_ends = |row: &MessageRow| {
-        format!("{} from {} to {}", name(row), recording.names().of(row.id.from), recording.names().of(row.id.to))
-    };
+    let name_and_ends =
+        |row: &MessageRow| format!("{} from {} to {}", name(row), names.of(row.id.from), names.of(row.id.to));
     let clause = match row.kind {
         EventKind::Start => "Every process starts".to_owned(),
         EventKind::Deliver => {
@@ -46,7 +46,7 @@ pub(super) fn event_with_details(recording: &Recording, number: u32, details: &E
                 _ => "receives and ignores",
             };
             let message = sent.map_or(String::new(), |sent| mentions::title(recording, sent, details.message.as_ref()));
-            format!("{who} {verb} {message} from {}{}", recording.names().of(row.peer), forced_suffix(row))
+            format!("{who} {verb} {message} from {}{}", names.of(row.peer), forced_suffix(row))
         }
         EventKind::Fire => {
             let key = details.timer_key.map_or_else(String::new, |key| format!("[{key}]"));
@@ -54,15 +54,15 @@ pub(super) fn event_with_details(recording: &Recording, number: u32, details: &E
         }
         EventKind::LostAtCrashed => {
             let message = sent.map_or(String::new(), name);
-            format!("{message} from {} is lost because {who} is down", recording.names().of(row.peer))
+            format!("{message} from {} is lost because {who} is down", names.of(row.peer))
         }
         EventKind::Corrupted => {
             let message = sent.map_or(String::new(), name);
-            format!("{message} from {} arrives corrupted, so {who} discards it", recording.names().of(row.peer))
+            format!("{message} from {} arrives corrupted, so {who} discards it", names.of(row.peer))
         }
         EventKind::Omitted => {
             let message = sent.map_or(String::new(), name);
-            format!("{who} misses {message} from {} because of an omission fault", recording.names().of(row.peer))
+            format!("{who} misses {message} from {} because of an omission fault", names.of(row.peer))
         }
         EventKind::Drop
         | EventKind::Hold
@@ -212,175 +212,33 @@ pub fn split(group: &[ProcessId], process_count: u16, names: ProcessNames<'_>) -
 }
 
 /// One side of a split network: the names of its processes, or their number if there are many.
-fn describe_group(group: &[ProcessId], names: ProcessNames<'_>) -> String {
+pub(super) fn describe_group(group: &[ProcessId], names: ProcessNames<'_>) -> String {
     if group.len() > 12 { format!("{} processes", group.len()) } else { members(group, names) }
 }
 
 /// Action as an imperative without a full stop: "crash A", "deliver A→B #1".
 pub fn action(algorithm: &dyn DynAlgorithm, action: &Action) -> String {
+    let names = algorithm.names();
     match *action {
-        Action::Deliver { message } => format!("deliver {}", message.to_text(algorithm.names())),
+        Action::Deliver { message } => format!("deliver {}", message.to_text(names)),
         Action::Fire { process, timer } => match algorithm.recorded() {
             Some(run) => recorded::next(run, process, timer),
             None => format!("fire {}", self::timer(algorithm, process, timer)),
         },
-        Action::Directive(directive) => directive.to_text(algorithm.names()),
+        Action::Directive(directive) => directive.to_text(names),
         Action::Request { process, offer, argument } => {
             let Some(kind) = algorithm.offers().get(usize::from(offer)) else {
-                return format!("send a request to {}", algorithm.names().of(process));
+                return format!("send a request to {}", names.of(process));
             };
-            format!("{}{} at {}", kind.name, arguments_text(algorithm, offer, argument), algorithm.names().of(process))
+            format!("{}{} at {}", kind.name, arguments_text(algorithm, offer, argument), names.of(process))
         }
-        Action::Fault(ref fault) => self::describe_fault(algorithm, fault),
-    }
-}
-
-fn describe_fault(algorithm: &dyn DynAlgorithm, fault: &Fault) -> String {
-    let both = |both: &bool| if *both { "between" } else { "from" };
-    let conjunction = |both: &bool| if *both { "and" } else { "to" };
-    match fault {
-        Fault::Crash { process } => format!("crash {}", algorithm.names().of(process)),
-        Fault::CrashAfterSends { process, sends, kind } => {
-            let kind = kind.and_then(|kind| algorithm.kinds().get(usize::from(kind)));
-            let of = kind.map_or(String::new(), |kind| format!(" of {}", kind.name));
-            crash_after_text(*process, *sends, ["send", "sends"], &of, algorithm.names())
-        }
-        Fault::CrashAfterEffects { process, count: 0, .. } => {
-            format!("crash {} at the start of its next step", algorithm.names().of(process))
-        }
-        Fault::CrashAfterEffects { process, count, of } => {
-            let (what, of) = match of {
-                EffectFilter::All => (["send, write, or indication", "sends, writes, or indications"], ""),
-                EffectFilter::Sends => (["send", "sends"], ""),
-                EffectFilter::Stores => (["write", "writes"], " to stable storage"),
-                EffectFilter::Indications => (["indication", "indications"], ""),
-            };
-            crash_after_text(*process, *count, what, of, algorithm.names())
-        }
-        Fault::Recover { process } => format!("recover {}", algorithm.names().of(process)),
-        Fault::NewDisk { process } => format!("recover {} with a new disk", algorithm.names().of(process)),
-        Fault::Pause { process } => format!("pause {}", algorithm.names().of(process)),
-        Fault::Resume { process } => format!("resume {}", algorithm.names().of(process)),
-        Fault::Slow { process, percent: 100 } => format!("run {} at normal speed", algorithm.names().of(process)),
-        Fault::Slow { process, percent } => {
-            format!("run {} at {}% speed", algorithm.names().of(process), 10_000 / percent.max(&1))
-        }
-        Fault::StepClock { process, micros } => {
-            format!("set {}'s clock {}", algorithm.names().of(process), clock_step_text(*micros))
-        }
-        Fault::SlewClock { process, ppm: 0 } => {
-            format!("run {}'s clock at the correct rate", algorithm.names().of(process))
-        }
-        Fault::SlewClock { process, ppm } => {
-            format!("{}'s clock runs {}", algorithm.names().of(process), clock_rate_text(*ppm))
-        }
-        Fault::Omit { process, send: 0, receive: 0 } => {
-            format!("{} stops omitting messages", algorithm.names().of(process))
-        }
-        Fault::Omit { process, send, receive } => {
-            let amount = |of: u16| if of == 1000 { "any".to_owned() } else { percent(of) };
-            let share = |what: &str, of: &u16| format!("{what} {} of its messages", amount(*of));
-            let both = [("send", send), ("receive", receive)].into_iter().filter(|(_, of)| **of > 0);
-            let both: Vec<String> = both.map(|(what, of)| share(what, of)).collect();
-            format!("{} fails to {}", algorithm.names().of(process), both.join(" and to "))
-        }
-        Fault::Byzantine { processes, to, kind, strategy } => {
-            let what = kind.and_then(|kind| algorithm.kinds().get(usize::from(kind))).map(|kind| kind.name);
-            let to = if to.is_empty() { String::new() } else { format!(" toward {}", members(to, algorithm.names())) };
-            let only_kind = what.map_or(String::new(), |what| format!(", {what} only"));
-            let how = match strategy {
-                ByzantineStrategy::Honest => {
-                    return format!("make {} honest{to}{only_kind}", members(processes, algorithm.names()));
-                }
-                ByzantineStrategy::Silent => "sends nothing".to_owned(),
-                ByzantineStrategy::Forge(forgery) => format!("forges messages ({})", forgery_name(algorithm, *forgery)),
-                ByzantineStrategy::Replay(of) => {
-                    format!("replays the last message it sent to {}", algorithm.names().of(of))
-                }
-                ByzantineStrategy::Arbitrary => "sends arbitrary messages".to_owned(),
-            };
-            format!("make {} Byzantine{to}: {how}{only_kind}", members(processes, algorithm.names()))
-        }
-        Fault::Impersonate { message, sender } => {
-            format!("make {} appear to come from {}", message.to_text(algorithm.names()), algorithm.names().of(sender))
-        }
-        Fault::Forge { message, forgery } => {
-            format!("forge {} ({})", message.to_text(algorithm.names()), forgery_name(algorithm, *forgery))
-        }
-        Fault::Cut { from, to, both: is_both } => {
-            format!(
-                "cut the link {} {} {} {}",
-                both(is_both),
-                algorithm.names().of(from),
-                conjunction(is_both),
-                algorithm.names().of(to)
-            )
-        }
-        Fault::Heal { from, to, both: is_both } => {
-            format!(
-                "heal the link {} {} {} {}",
-                both(is_both),
-                algorithm.names().of(from),
-                conjunction(is_both),
-                algorithm.names().of(to)
-            )
-        }
-        Fault::Isolate { group } => {
-            format!("split the network: {} | all others", describe_group(group, algorithm.names()))
-        }
-        Fault::HealAll => "heal every link".to_owned(),
-        Fault::Drop { message } => format!("drop {}", message.to_text(algorithm.names())),
-        Fault::Hold { message } => format!("hold {}", message.to_text(algorithm.names())),
-        Fault::Release { message } => format!("release {}", message.to_text(algorithm.names())),
-        Fault::Delay { message, micros } => {
-            format!("delay {} by {}", message.to_text(algorithm.names()), crate::model::Time(*micros))
-        }
-        Fault::Duplicate { message } => format!("duplicate {}", message.to_text(algorithm.names())),
-        Fault::Corrupt { message } => format!("corrupt {}", message.to_text(algorithm.names())),
-        Fault::Partition { groups, one_way, in_transit } => {
-            let groups: Vec<String> = groups.iter().map(|group| members(group, algorithm.names())).collect();
-            let direction = if *one_way { ", blocking only left-to-right messages" } else { "" };
-            let in_transit_text = match in_transit {
-                CutPolicy::Lose => "",
-                CutPolicy::Arrive => "; messages in flight still arrive",
-                CutPolicy::Wait => "; messages wait until the partition heals",
-            };
-            format!("split the network: {}{direction}{in_transit_text}", groups.join(" | "))
-        }
-    }
-}
-
-/// "crash A after its next send of Accept", "crash A after 3 more writes to stable storage".
-fn crash_after_text(
-    process: ProcessId,
-    count: u32,
-    [singular, plural]: [&str; 2],
-    suffix: &str,
-    names: ProcessNames<'_>,
-) -> String {
-    match count {
-        1 => format!("crash {} after its next {singular}{suffix}", names.of(process)),
-        _ => format!("crash {} after {count} more {plural}{suffix}", names.of(process)),
+        Action::Fault(ref fault) => describe_fault(algorithm, fault),
     }
 }
 
 /// “A, B, C”.
 pub fn members(group: &[ProcessId], names: ProcessNames<'_>) -> String {
     names.of_each(group).join(", ")
-}
-
-fn forgery_name(algorithm: &dyn DynAlgorithm, forgery: u8) -> &str {
-    algorithm.forgeries().get(usize::from(forgery)).copied().unwrap_or("something else")
-}
-
-/// "5 ms forward".
-pub(super) fn clock_step_text(micros: i64) -> String {
-    format!("{} {}", crate::model::Time(micros.unsigned_abs()), if micros < 0 { "back" } else { "forward" })
-}
-
-/// "100 parts per million faster".
-pub(super) fn clock_rate_text(ppm: i32) -> String {
-    format!("{} parts per million {}", ppm.unsigned_abs(), if ppm < 0 { "slower" } else { "faster" })
 }
 
 /// Message and its fate at this moment, as a sentence.
@@ -463,14 +321,13 @@ pub fn changes(replayed: &ReplayedEvent, folded: bool) -> Vec<String> {
     let algorithm = after.algorithm();
     let mut sentences = Vec::new();
     let Some(process) = step.row.at_process() else { return sentences };
+    let names = replayed.after.names();
+    let who = names.of(process);
     if let Some(ignored) = step.effects.ignored {
-        sentences.push(format!("{} ignored it: {}.", replayed.after.names().of(process), ignored.reason));
+        sentences.push(format!("{who} ignored it: {}.", ignored.reason));
     }
     if step.row.has(flags::BUFFERED) {
-        sentences.push(format!(
-            "{} received the message but buffered it instead of delivering it.",
-            replayed.after.names().of(process)
-        ));
+        sentences.push(format!("{who} received the message but buffered it instead of delivering it."));
     }
     let consequence = super::consequence::consequence(replayed);
     sentences.extend(consequence.clone());
@@ -481,50 +338,32 @@ pub fn changes(replayed: &ReplayedEvent, folded: bool) -> Vec<String> {
             // Already part of the consequence.
             Effect::Indicate { mark, .. } if consequence.is_some() && *mark != IndicationKind::Note => {}
             Effect::Indicate { indication, .. } => {
-                sentences.push(format!(
-                    "{} {}.",
-                    replayed.after.names().of(process),
-                    algorithm.indication(&**indication).2
-                ));
+                sentences.push(format!("{who} {}.", algorithm.indication(&**indication).2));
             }
             Effect::Inner { indication, tell, .. } => {
                 let layer = algorithm.layers().get(usize::from(entry.layer)).copied().unwrap_or_default();
-                sentences.push(format!("{} {} ({layer}).", replayed.after.names().of(process), tell(&**indication).2));
+                sentences.push(format!("{who} {} ({layer}).", tell(&**indication).2));
             }
-            Effect::Store(_) | Effect::Amend(_) => {
-                sentences.push(format!("{} wrote to stable storage.", replayed.after.names().of(process)))
-            }
+            Effect::Store(_) | Effect::Amend(_) => sentences.push(format!("{who} wrote to stable storage.")),
             // In a recorded run, timers only stand for the next event, and the event's sentence names the sends.
             Effect::SetTimer { .. } | Effect::CancelTimer { .. } | Effect::Send { .. }
                 if algorithm.recorded().is_some() => {}
             Effect::SetTimer { timer, micros } => {
                 let name = algorithm.timer_name(*timer);
-                sentences.push(format!(
-                    "{} set its {name} timer to {}.",
-                    replayed.after.names().of(process),
-                    crate::model::Time(*micros)
-                ));
+                sentences.push(format!("{who} set its {name} timer to {}.", crate::model::Time(*micros)));
             }
             Effect::CancelTimer { timer } => {
                 let was_armed = before.host(process).is_some_and(|host| host.timers.iter().any(|t| t.timer == *timer));
                 if was_armed {
-                    sentences.push(format!(
-                        "{} canceled its {} timer.",
-                        replayed.after.names().of(process),
-                        algorithm.timer_name(*timer)
-                    ));
+                    sentences.push(format!("{who} canceled its {} timer.", algorithm.timer_name(*timer)));
                 }
             }
-            Effect::AdjustClock { micros } => sentences.push(format!(
-                "{} set its clock {}.",
-                replayed.after.names().of(process),
-                clock_step_text(*micros)
-            )),
-            Effect::SlewClock { ppm } => sentences.push(format!(
-                "{} adjusted its clock to run {}.",
-                replayed.after.names().of(process),
-                clock_rate_text(*ppm)
-            )),
+            Effect::AdjustClock { micros } => {
+                sentences.push(format!("{who} set its clock {}.", clock_step_text(*micros)))
+            }
+            Effect::SlewClock { ppm } => {
+                sentences.push(format!("{who} adjusted its clock to run {}.", clock_rate_text(*ppm)))
+            }
             Effect::Send { to, kind, sign, .. } => {
                 let name = name_with_verdict(algorithm.as_ref(), *kind, *sign);
                 match sent.last_mut().filter(|(last, _)| *last == name) {
@@ -534,23 +373,19 @@ pub fn changes(replayed: &ReplayedEvent, folded: bool) -> Vec<String> {
             }
         }
     }
-    sentences.extend(sent.into_iter().map(|(name, to)| {
-        format!("{} sent {}.", replayed.after.names().of(process), with_receivers(&name, &to, replayed.after.names()))
-    }));
+    sentences.extend(sent.into_iter().map(|(name, to)| format!("{who} sent {}.", with_receivers(&name, &to, names))));
     for sent in &step.sent {
         match sent {
             SentMessage { fate: DeliveryStatus::Omitted, .. } => {
                 sentences.push(format!(
-                    "{} didn't send the message to {} because of an omission fault.",
-                    replayed.after.names().of(process),
-                    replayed.after.names().of(sent.id.to)
+                    "{who} didn't send the message to {} because of an omission fault.",
+                    names.of(sent.id.to)
                 ));
             }
             SentMessage { forged: true, .. } => {
                 sentences.push(format!(
-                    "{}'s message to {} was replaced with a forgery ({}).",
-                    replayed.after.names().of(process),
-                    replayed.after.names().of(sent.id.to),
+                    "{who}'s message to {} was replaced with a forgery ({}).",
+                    names.of(sent.id.to),
                     name_with_verdict(algorithm.as_ref(), sent.kind, sent.sign)
                 ));
             }
@@ -561,10 +396,7 @@ pub fn changes(replayed: &ReplayedEvent, folded: bool) -> Vec<String> {
     let mut seen = crate::model::Set::new();
     sentences.retain(|sentence| seen.insert(sentence.clone()));
     if step.row.has(flags::CRASHED) {
-        sentences.push(format!(
-            "{} crashed partway through this step, so the rest of the step never happened.",
-            replayed.after.names().of(process)
-        ));
+        sentences.push(format!("{who} crashed partway through this step, so the rest of the step never happened."));
     }
     if step.row.kind == EventKind::Crash || step.row.has(flags::CRASHED) {
         sentences.extend(crash_losses(replayed, process));

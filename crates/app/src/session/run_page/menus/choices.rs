@@ -107,10 +107,11 @@ pub fn what_if_choices(shown: &Shown) -> Vec<(&'static str, Vec<MenuChoice>)> {
     let (world, plan, card) = (shown.world(), shown.recording().plan(), shown.run.entry.card);
     let up = ProcessId::all(plan.processes)
         .filter(|process| world.host(*process).is_some_and(|host| host.status() != ProcessStatus::Crashed));
+    let names = shown.names();
     let crash = |process| {
         action_choice(
             shown,
-            format!("{} crashes", shown.names().of(process)),
+            format!("{} crashes", names.of(process)),
             GlyphKind::Crash,
             Action::Fault(Fault::Crash { process }),
         )
@@ -118,7 +119,7 @@ pub fn what_if_choices(shown: &Shown) -> Vec<(&'static str, Vec<MenuChoice>)> {
     let next_message = messages_in_flight(&world).next_back().map(|message| message.id);
     let lost = next_message.map(|message| {
         (
-            format!("the message from {} to {} is lost", shown.names().of(message.from), shown.names().of(message.to)),
+            format!("the message from {} to {} is lost", names.of(message.from), names.of(message.to)),
             GlyphKind::Lost,
             Fault::Drop { message },
         )
@@ -126,13 +127,9 @@ pub fn what_if_choices(shown: &Shown) -> Vec<(&'static str, Vec<MenuChoice>)> {
     let last_active =
         shown.recording().row(shown.playback.event).and_then(|row| row.at_process()).unwrap_or(ProcessId(0));
     let others = lost.into_iter().chain([
+        (format!("{} is paused", names.of(last_active)), GlyphKind::Pause, Fault::Pause { process: last_active }),
         (
-            format!("{} is paused", shown.names().of(last_active)),
-            GlyphKind::Pause,
-            Fault::Pause { process: last_active },
-        ),
-        (
-            format!("{} is cut off from the others", shown.names().of(last_active)),
+            format!("{} is cut off from the others", names.of(last_active)),
             GlyphKind::IconKnife,
             Fault::Isolate { group: vec![last_active] },
         ),

@@ -178,19 +178,20 @@ pub fn inspector(shown: &Shown) -> InspectorView {
     let before = if event_process == Some(process) { replayed.before } else { world.clone() };
     let old_variables = shown.visible_variables(&before, process);
     let new_variables = shown.visible_variables(&world, process);
-    view.variables = variable_views(&old_variables, &new_variables, shown.names());
+    let names = shown.names();
+    view.variables = variable_views(&old_variables, &new_variables, names);
     if world.host(process).is_some_and(|host| host.state.is_none()) {
         let lost = old_variables.iter().filter(|variable| !variable.durable);
         view.variables.extend(lost.map(|variable| VariableView {
             name: variable.name,
             value: String::new(),
-            was: Some(abridged_text(&variable.value, shown.names())),
+            was: Some(abridged_text(&variable.value, names)),
             durable: false,
             layer: variable.layer,
             lost: true,
         }));
     }
-    let changed = diff::changes(&old_variables, &new_variables, shown.names());
+    let changed = diff::changes(&old_variables, &new_variables, names);
     view.changes.extend(changed.iter().map(|(name, change)| diff::sentence(name, change)));
     if shown.lens.viewpoint().is_some() {
         return view;
@@ -232,15 +233,17 @@ fn message_title(shown: &Shown, serial: u32) -> String {
 }
 
 fn link_title(shown: &Shown, from: ProcessId, to: ProcessId) -> String {
+    let from_name = shown.names().of(from);
+    let to_name = shown.names().of(to);
     let world = shown.world();
     let state = match (world.is_cut(from, to), world.is_cut(to, from)) {
         _ if shown.lens.viewpoint().is_some() => "its state isn't visible in this view".to_owned(),
         (true, true) => "cut in both directions".to_owned(),
-        (true, false) => format!("cut from {} to {}", shown.names().of(from), shown.names().of(to)),
-        (false, true) => format!("cut from {} to {}", shown.names().of(to), shown.names().of(from)),
+        (true, false) => format!("cut from {from_name} to {to_name}"),
+        (false, true) => format!("cut from {to_name} to {from_name}"),
         (false, false) => "working".to_owned(),
     };
-    format!("Link between {} and {}: {state}.", shown.names().of(from), shown.names().of(to))
+    format!("Link between {from_name} and {to_name}: {state}.")
 }
 
 impl Shown {
@@ -319,6 +322,8 @@ fn message_fields(shown: &Shown, serial: u32) -> Vec<VariableView> {
 }
 
 fn inspect_link(shown: &Shown, from: ProcessId, to: ProcessId, view: &mut InspectorView) {
+    let from_name = shown.names().of(from);
+    let to_name = shown.names().of(to);
     let world = shown.world();
     view.title = link_title(shown, from, to);
     view.step = String::new();
@@ -327,26 +332,10 @@ fn inspect_link(shown: &Shown, from: ProcessId, to: ProcessId, view: &mut Inspec
     view.verbs = vec![
         button("Cut".into(), "X", Fault::Cut { from, to, both: true }),
         button("Heal".into(), "R", Fault::Heal { from, to, both: true }),
-        button(
-            format!("Cut {}→{} only", shown.names().of(from), shown.names().of(to)),
-            "",
-            Fault::Cut { from, to, both: false },
-        ),
-        button(
-            format!("Cut {}→{} only", shown.names().of(to), shown.names().of(from)),
-            "",
-            Fault::Cut { from: to, to: from, both: false },
-        ),
-        button(
-            format!("Heal {}→{} only", shown.names().of(from), shown.names().of(to)),
-            "",
-            Fault::Heal { from, to, both: false },
-        ),
-        button(
-            format!("Heal {}→{} only", shown.names().of(to), shown.names().of(from)),
-            "",
-            Fault::Heal { from: to, to: from, both: false },
-        ),
+        button(format!("Cut {from_name}→{to_name} only"), "", Fault::Cut { from, to, both: false }),
+        button(format!("Cut {to_name}→{from_name} only"), "", Fault::Cut { from: to, to: from, both: false }),
+        button(format!("Heal {from_name}→{to_name} only"), "", Fault::Heal { from, to, both: false }),
+        button(format!("Heal {to_name}→{from_name} only"), "", Fault::Heal { from: to, to: from, both: false }),
         more_faults_button(),
     ];
 }

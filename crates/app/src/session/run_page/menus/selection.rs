@@ -50,18 +50,12 @@ fn quick_choice(shown: &Shown, name: String, icon: GlyphKind, key: &str, quick: 
 }
 
 fn process_menu(shown: &Shown, process: ProcessId) -> SelectionMenu {
+    let who = shown.names().of(process);
     let world = shown.world();
     let host = world.host(process);
     let status = host.map_or(ProcessStatus::Up, |host| host.status());
-    let fault = |verb: &str, icon, key, fault| {
-        fault_choice(shown, format!("{verb} {}", shown.names().of(process)), icon, key, fault)
-    };
-    let crash = action_choice(
-        shown,
-        format!("Crash {}", shown.names().of(process)),
-        GlyphKind::Crash,
-        crash_action(shown, process),
-    );
+    let fault = |verb: &str, icon, key, fault| fault_choice(shown, format!("{verb} {who}"), icon, key, fault);
+    let crash = action_choice(shown, format!("Crash {who}"), GlyphKind::Crash, crash_action(shown, process));
     let crash = MenuChoice { effect: crash_loss_text(shown, process), ..with_shortcut(shown, crash, "x") };
     let mut faults = match status {
         ProcessStatus::Crashed => vec![fault("Restart", GlyphKind::Recover, "r", Fault::Recover { process })],
@@ -88,13 +82,12 @@ fn process_menu(shown: &Shown, process: ProcessId) -> SelectionMenu {
     faults.extend(heal_all(shown));
     faults.retain(|choice| choice.refusal.is_none());
     let see_as = Input::Lens(LensMessage::SeeAs(Some(process)));
-    let see_as =
-        MenuChoice::new(format!("Show only what {} knows", shown.names().of(process)), GlyphKind::IconEye, see_as);
+    let see_as = MenuChoice::new(format!("Show only what {who} knows"), GlyphKind::IconEye, see_as);
     let mut requests = if status == ProcessStatus::Up { request_choices(shown, process) } else { Vec::new() };
     requests.retain(|request| faults.iter().all(|fault| fault.message != request.message));
     let groups = [requests, faults, vec![more_faults(shown), with_shortcut(shown, see_as, "Shift+e")]];
     SelectionMenu {
-        name: shown.names().of(process).to_string(),
+        name: who.to_string(),
         description: world.role(process).map_or(String::new(), |role| role.name.to_owned()),
         groups: groups.into_iter().filter(|group: &Vec<MenuChoice>| !group.is_empty()).collect(),
     }
@@ -159,11 +152,12 @@ fn link_menu(shown: &Shown, from: ProcessId, to: ProcessId) -> SelectionMenu {
         fault_choice(shown, name, GlyphKind::IconKnife, key, Fault::Cut { from, to, both })
     };
     let heal = Fault::Heal { from, to, both: true };
+    let names = shown.names();
     let cuts = [
         fault_choice(shown, "Heal the link".to_owned(), GlyphKind::IconRelease, "r", heal),
         cut("Cut the link".to_owned(), "x", (from, to), true),
-        cut(format!("Cut only {}→{}", shown.names().of(from), shown.names().of(to)), "", (from, to), false),
-        cut(format!("Cut only {}→{}", shown.names().of(to), shown.names().of(from)), "", (to, from), false),
+        cut(format!("Cut only {}→{}", names.of(from), names.of(to)), "", (from, to), false),
+        cut(format!("Cut only {}→{}", names.of(to), names.of(from)), "", (to, from), false),
     ];
     let current = world.link_change(from, to);
     let change = |name: String, icon, change| {
@@ -186,7 +180,7 @@ fn link_menu(shown: &Shown, from: ProcessId, to: ProcessId) -> SelectionMenu {
     groups.iter_mut().for_each(|group| group.retain(|choice| choice.refusal.is_none()));
     groups.retain(|group| !group.is_empty());
     SelectionMenu {
-        name: format!("Between {} and {}", shown.names().of(from), shown.names().of(to)),
+        name: format!("Between {} and {}", names.of(from), names.of(to)),
         description: String::new(),
         groups,
     }
@@ -198,15 +192,12 @@ fn split_choice(shown: &Shown, last: ProcessId) -> MenuChoice {
     let (group, others): (Vec<ProcessId>, Vec<ProcessId>) =
         ProcessId::all(process_count).partition(|process| *process <= last);
     let majority = [&group, &others].into_iter().find(|side| 2 * side.len() > usize::from(process_count));
+    let names = shown.names();
     let effect = match majority {
-        Some(side) => format!("The side with {} has a majority.", sentence::members(side, shown.names())),
+        Some(side) => format!("The side with {} has a majority.", sentence::members(side, names)),
         None => "Neither side has a majority.".to_owned(),
     };
-    let name = format!(
-        "Split here: {} | {}",
-        sentence::members(&group, shown.names()),
-        sentence::members(&others, shown.names())
-    );
+    let name = format!("Split here: {} | {}", sentence::members(&group, names), sentence::members(&others, names));
     MenuChoice { effect: Some(effect), ..fault_choice(shown, name, GlyphKind::IconKnife, "", Fault::Isolate { group }) }
 }
 

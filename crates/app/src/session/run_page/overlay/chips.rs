@@ -227,18 +227,19 @@ fn link_name(from: ProcessId, to: ProcessId, both: bool, names: ProcessNames<'_>
 }
 
 fn add_process_chips(shown: &Shown, world: &World, process: ProcessId, chips: &mut Vec<Chip>) {
+    let who = shown.names().of(process);
     let Some(host) = world.host(process) else { return };
     let mut add = |state: &str, remedy: String, look, fault| {
-        chips.push(chip(format!("{} {state}", shown.names().of(process)), remedy, look, Action::Fault(fault)));
+        chips.push(chip(format!("{who} {state}"), remedy, look, Action::Fault(fault)));
     };
     match host.status() {
         ProcessStatus::Crashed => {
             let look = (GlyphKind::Crash, ChipKind::Broken);
-            return add("crashed", format!("Restart {}", shown.names().of(process)), look, Fault::Recover { process });
+            return add("crashed", format!("Restart {who}"), look, Fault::Recover { process });
         }
         ProcessStatus::Paused => {
             let look = (GlyphKind::Pause, ChipKind::Degraded);
-            add("paused", format!("Resume {}", shown.names().of(process)), look, Fault::Resume { process });
+            add("paused", format!("Resume {who}"), look, Fault::Resume { process });
         }
         ProcessStatus::Up => {}
     }

@@ -30,6 +30,7 @@ impl Network<'_> {
         if let Some((ends, _)) = links.iter().find(|(_, kind)| *kind == TreeLinkKind::Parent) {
             self.explain(Symbol::Pointer(self.pointer_name(*ends)));
         }
+        let names = self.input.names();
         for ((one, other), kind) in links {
             let path = self.layout.link(one, other).inset(self.layout.outer_radius());
             let is_cut = |from: ProcessId, to: ProcessId| {
@@ -78,21 +79,12 @@ impl Network<'_> {
             }
             let state = match cuts {
                 (true, true) => " is cut".to_owned(),
-                (true, false) => format!(
-                    " is cut in one direction, from {} to {}",
-                    self.input.names().of(one),
-                    self.input.names().of(other)
-                ),
-                (false, true) => format!(
-                    " is cut in one direction, from {} to {}",
-                    self.input.names().of(other),
-                    self.input.names().of(one)
-                ),
+                (true, false) => format!(" is cut in one direction, from {} to {}", names.of(one), names.of(other)),
+                (false, true) => format!(" is cut in one direction, from {} to {}", names.of(other), names.of(one)),
                 _ if change.is_empty() => String::new(),
                 _ => format!(": {change}"),
             };
-            let sentence =
-                format!("The link between {} and {}{state}.", self.input.names().of(one), self.input.names().of(other));
+            let sentence = format!("The link between {} and {}{state}.", names.of(one), names.of(other));
             let corners: &[f32] = if path.lift == 0.0 { &[0.0, 1.0] } else { &[0.0, 0.3, 0.7, 1.0] };
             for piece in corners.windows(2) {
                 let (from, to) = (path.at(piece[0]), path.at(piece[1]));

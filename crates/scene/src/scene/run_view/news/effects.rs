@@ -97,18 +97,18 @@ fn loss(step: &ReadStep<'_>, lost: &[&MessageRow]) -> Option<String> {
     let is_like_first = |it: &MessageRow| (it.id.from, it.kind, it.fate) == (first.id.from, first.kind, first.fate);
     let has_lost_one = |to: &ProcessId| lost.iter().any(|message| message.id.to == *to && is_like_first(message));
     let receivers: Vec<ProcessId> = ProcessId::all(step.recording.plan().processes).filter(has_lost_one).collect();
-    let (from, noun, to) =
-        (first.id.from, noun_of_kind(step.recording, first.kind), group_name(&receivers, step.recording.names()));
+    let names = step.recording.names();
+    let (from, noun, to) = (first.id.from, noun_of_kind(step.recording, first.kind), group_name(&receivers, names));
     let (message, links) = if receivers.len() == 1 { (" to", "link is") } else { ("s to", "links are") };
     let verb = if receivers.len() == 1 { "is" } else { "are" };
     Some(match first.fate {
         DeliveryStatus::Cut => {
-            format!("{}’s {noun}{message} {to} {verb} lost because the {links} cut.", step.recording.names().of(from))
+            format!("{}’s {noun}{message} {to} {verb} lost because the {links} cut.", names.of(from))
         }
         DeliveryStatus::Omitted => {
-            format!("{}’s {noun}{message} {to} {verb} never sent.", step.recording.names().of(from))
+            format!("{}’s {noun}{message} {to} {verb} never sent.", names.of(from))
         }
-        _ => format!("{}’s {noun}{message} {to} {verb} lost on the way.", step.recording.names().of(from)),
+        _ => format!("{}’s {noun}{message} {to} {verb} lost on the way.", names.of(from)),
     })
 }
 
@@ -256,12 +256,13 @@ pub(super) fn overwritten(step: &ReadStep<'_>, is_deposed: bool) -> Option<News>
         _ => "several entries are".to_owned(),
     };
     let process = row.process;
+    let process = step.recording.names().of(process);
     let headline = match is_deposed && row.role != RoleStyle::Leader {
         true if row.has(flags::ROLE) => {
-            format!("{} steps down, and {what} overwritten.", step.recording.names().of(process))
+            format!("{process} steps down, and {what} overwritten.")
         }
-        true => format!("Now that {} has stepped down, {what} overwritten.", step.recording.names().of(process)),
-        false => format!("In {}’s log, {what} overwritten.", step.recording.names().of(process)),
+        true => format!("Now that {process} has stepped down, {what} overwritten."),
+        false => format!("In {process}’s log, {what} overwritten."),
     };
     step.news(headline, Weight::Loss)
 }

@@ -161,22 +161,19 @@ fn leader_sentences(recording: &Recording, moved: u32, world: &World) -> (Option
     };
     // A program declares which of its states to show as the leader, and the name of that state may not be a noun.
     let role = if is_program(world) || role.name.is_empty() { "leader" } else { role.name };
+    let names = recording.names();
     let changed = match (old.as_slice(), new.as_slice()) {
-        (_, [one]) if old == new => return (None, Some(format!("{} is still the {role}.", recording.names().of(one)))),
+        (_, [one]) if old == new => return (None, Some(format!("{} is still the {role}.", names.of(one)))),
         _ if old == new => return (None, None),
         ([_, ..], []) => format!("There is no {role} now."),
-        ([], [one]) => format!("{} is now the {role}.", recording.names().of(one)),
-        (_, [one]) if old.contains(one) => format!("{} is now the only {role}.", recording.names().of(one)),
-        (_, [one]) => format!(
-            "{} has taken over from {} as the {role}.",
-            recording.names().of(one),
-            group_name(&old, recording.names())
-        ),
+        ([], [one]) => format!("{} is now the {role}.", names.of(one)),
+        (_, [one]) if old.contains(one) => format!("{} is now the only {role}.", names.of(one)),
+        (_, [one]) => format!("{} has taken over from {} as the {role}.", names.of(one), group_name(&old, names)),
         ([old], [one, other]) if new.contains(old) => {
             format!(
                 "{} is now a {role} too, and {} hasn’t stepped down.",
-                recording.names().of(if old == one { other } else { one }),
-                recording.names().of(old)
+                names.of(if old == one { other } else { one }),
+                names.of(old)
             )
         }
         _ => return (None, None),
@@ -204,17 +201,18 @@ fn client_sentence(recording: &Recording, moved: u32, end: u32) -> Option<String
     }
     let is_by_user = calls.iter().any(|call| call.start == moved);
     calls.retain(|call| if is_by_user { call.start == moved } else { call.end.is_none_or(|end| end >= moved) });
+    let names = recording.names();
     if let Some(call) = calls.iter().find(|call| call.outcome.is_empty()) {
-        return Some(format!("The request at {} hasn’t been answered.", recording.names().of(call.process)));
+        return Some(format!("The request at {} hasn’t been answered.", names.of(call.process)));
     }
     let process = calls.iter().rfind(|call| call.result.is_some()).or(calls.last())?.process;
     let own = calls.iter().filter(|call| call.process == process);
     let results: Vec<String> = own.filter_map(|call| Some(call.result?.to_string())).collect();
     Some(match results.len() {
-        0 => format!("The request at {} has been answered.", recording.names().of(process)),
+        0 => format!("The request at {} has been answered.", names.of(process)),
         count => format!(
             "The client at {} got {}.",
-            recording.names().of(process),
+            names.of(process),
             listed(&results[count.saturating_sub(MAX_RESULTS)..])
         ),
     })

@@ -72,6 +72,7 @@ pub fn state_view(input: &SceneInput<'_>, outline: &Outline, options: &RunOption
     let (mut list, whole) = (DisplayList::new(size.0, size.1), Rect::new(0.0, 0.0, size.0, size.1));
     list.fill_rect(whole, Fill::Solid(Tone::Panel));
     list.fill_rect(if has_table { geometry.past() } else { whole }, Fill::Solid(Tone::Canvas));
+    let names = input.names();
     let (table, mut is_cut) = match has_table {
         true => table::draw(
             &mut list,
@@ -80,25 +81,22 @@ pub fn state_view(input: &SceneInput<'_>, outline: &Outline, options: &RunOption
             options,
             &geometry,
             &plan,
-            input.names(),
+            names,
         ),
         false => (StateTable::default(), false),
     };
     let mut plot = geometry.plot;
     if has_table && plot.w >= MIN_WIDTH_WITH_NAMES {
         plot.w -= NAME_WIDTH;
-        draw_names(&mut list, &table, &geometry, input.names());
+        draw_names(&mut list, &table, &geometry, names);
     }
     is_cut |= draw_centered(&mut list, input, options, plot);
     if options.clock.is_none() {
         let switch = phases::switch_width(input, options);
         phases::draw(&mut list, &outline.drawn_phases(input.event), &geometry, switch, false);
     }
-    let legend = if has_table {
-        legend::draw(&mut list, Vec::new(), (&table, &plan), &geometry, input.names())
-    } else {
-        Vec::new()
-    };
+    let legend =
+        if has_table { legend::draw(&mut list, Vec::new(), (&table, &plan), &geometry, names) } else { Vec::new() };
     list.line(pt(0.0, 0.5), pt(size.0, 0.5), Stroke::new(Tone::Hairline, 1.0));
     RunPicture { list, geometry, table, legend, min_width: 0.0, is_cut }
 }
