@@ -47,8 +47,8 @@ fn every_lane_of_both_forks_has_its_name_and_its_symbols(run: &RecordedScenario)
             let pitch = (geometry.lanes[1].1 - geometry.lanes[0].1).abs();
             assert!(pitch >= if lane_count > 4 { 21.0 } else { 36.0 }, "{place}: lanes are {pitch} px apart");
             for process in ProcessId::all(lane_count) {
-                let is_name =
-                    |item: &&DrawItem| matches!(item, DrawItem::Text(text) if text.text == process.to_string());
+                let name = session.names().of(process).to_string();
+                let is_name = |item: &&DrawItem| matches!(item, DrawItem::Text(text) if text.text == name);
                 assert!(list.items.iter().filter(is_name).count() >= picture_count, "{place}: {process}");
             }
         }

@@ -73,7 +73,10 @@ impl Improvised {
 /// The process and the action in a sentence such as "B can’t commit x=3, because…".
 pub fn prediction<'a>(sentence: &'a str, world: &World) -> Option<(ProcessId, &'a str)> {
     let (name, action) = sentence.split_once(", because ")?.0.split_once(" can’t ")?;
-    Some((ProcessId::all(world.plan().processes).find(|process| process.to_string() == name)?, action))
+    Some((
+        ProcessId::all(world.plan().processes).find(|process| world.names().of(process).to_string() == name)?,
+        action,
+    ))
 }
 
 /// Whether the process does it in this step. This goes by what the process indicates and sends, not by its tally.

@@ -203,7 +203,7 @@ fn actions(run: &Recording, from: u32, to: u32) -> Vec<String> {
             if let Effect::Indicate { indication, .. } = &layered.effect {
                 let (_, _, sentence) = run.algorithm().indication(&**indication);
                 let verb = sentence.split(' ').next().filter(|verb| *verb != "has");
-                actions.extend(verb.map(|verb| format!("{process} {verb}")));
+                actions.extend(verb.map(|verb| format!("{} {verb}", run.names().of(process))));
             }
         }
     }
@@ -234,7 +234,8 @@ fn an_open_question_tells_nothing_of_what_comes(RecordedQuestion { question, run
         told.extend(text.map(|text| format!("“{text}” says “{action}”, which comes later")));
     }
     for process in ProcessId::all(run.plan().processes) {
-        let says = [format!("{process} crashed"), format!("{process} has crashed"), format!("{process} is down")];
+        let name = run.names().of(process);
+        let says = [format!("{name} crashed"), format!("{name} has crashed"), format!("{name} is down")];
         let crashes = |event: u32| {
             let row = run.row(event).expect("recorded");
             row.process == process && (row.kind == EventKind::Crash || row.has(flags::CRASHED))

@@ -34,7 +34,8 @@ fn judge(headline: &str, session: &Session, moved: u32) -> (&'static str, bool) 
     let (recording, event, world) = (session.recording(), session.playback.event, session.world());
     let all = || ProcessId::all(world.plan().processes);
     let says = |words: &str| headline.contains(words);
-    let subject = all().find(|it| [" ", "’s "].iter().any(|end| headline.starts_with(&format!("{it}{end}"))));
+    let subject =
+        all().find(|it| [" ", "’s "].iter().any(|end| headline.starts_with(&format!("{}{end}", world.names().of(it)))));
     let leaders: Vec<ProcessId> = all().filter(|process| world.style(*process) == RoleStyle::Leader).collect();
     let is_up = |process: ProcessId| world.host(process).is_some_and(|host| host.status() == ProcessStatus::Up);
     let reaches = |from, to| from == to || is_up(to) && !world.is_cut(to, from);
@@ -53,8 +54,10 @@ fn judge(headline: &str, session: &Session, moved: u32) -> (&'static str, bool) 
         let is_unreached = |index| world.progress(index).is_some_and(|it| it != LivenessProgress::Reached);
         ("property", world.next_event_time().is_none() && !property_names(&world, is_unreached).is_empty())
     } else if let Some((count, _)) = headline.split_once(" messages are waiting for ") {
-        let is_paused =
-            |to| says(&format!(" {to}, ")) && world.host(to).is_some_and(|it| it.status() == ProcessStatus::Paused);
+        let is_paused = |to: ProcessId| {
+            says(&format!(" {}, ", world.names().of(to)))
+                && world.host(to).is_some_and(|it| it.status() == ProcessStatus::Paused)
+        };
         let on_the_way = world.pending().iter().filter(|pending| is_paused(pending.process())).count();
         ("backlog", count.parse().is_ok_and(|count: usize| count <= on_the_way))
     } else if let Some((_, counts)) = headline.split_once("because it can reach only ") {

@@ -149,13 +149,12 @@ fn listing_of<'a>(Listed { algorithm, plan, scenarios }: &'a Listed) -> Algorith
         let is_shared = all.len() > 1 || all.iter().any(|it| it.first_process.is_some());
         let listed = all.iter().filter(|_| is_shared);
         let listed = listed.map(|it| Argument { name: it.name.clone(), default: it.default, min: it.min, max: it.max });
-        let example = {
-            let ranges: Vec<String> = all
-                .iter()
-                .map(|it| format!("{} to {}", it.text(it.min, algorithm.names()), it.text(it.max, algorithm.names())))
-                .collect();
-            (arguments_text(&**algorithm, offer, kind.argument.map_or(0, |it| it.default)), ranges.join(", "))
-        };
+        let ranges: Vec<String> = all
+            .iter()
+            .map(|it| format!("{} to {}", it.text(it.min, algorithm.names()), it.text(it.max, algorithm.names())))
+            .collect();
+        let example =
+            (arguments_text(&**algorithm, offer, kind.argument.map_or(0, |it| it.default)), ranges.join(", "));
         Request {
             name: kind.name.to_owned(),
             argument: kind.argument.map(argument),

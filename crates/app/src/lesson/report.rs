@@ -6,8 +6,10 @@ use super::beat::{Beat, Exercise, Lesson};
 use super::gradebook::{Gradebook, Row};
 use super::grading::{Grade, Work};
 use super::lessons::Lessons;
+use super::setup::Setup;
 use super::submission::Submission;
 use super::task::ActionKind;
+use crate::model::{ProcessId, ProcessNames};
 use crate::question::{GivenAnswer, Question, Questions};
 
 /// Lesson that was handed in, with its grades.
@@ -81,7 +83,7 @@ impl Beat {
     pub(super) fn work_text(&self, work: &Work, questions: &Questions) -> String {
         match work {
             Work::Answer(given) => match self.question(questions) {
-                Some((_, question)) => answer_text(given, question),
+                Some((setup, question)) => answer_text(given, question, &setup),
                 None => String::new(),
             },
             Work::Acts(acts) => {
@@ -102,18 +104,25 @@ impl Work {
     }
 }
 
-fn answer_text(given: &GivenAnswer, question: &Question) -> String {
+fn answer_text(given: &GivenAnswer, question: &Question, setup: &Setup) -> String {
     match given {
         GivenAnswer::Choice(index) => {
             question.answers.get(usize::from(*index)).map_or("", |answer| &answer.text).to_owned()
         }
         GivenAnswer::Number(number) => number.to_string(),
-        GivenAnswer::Process(process) => process.to_string(),
-        GivenAnswer::Order(order) => order.iter().map(ToString::to_string).collect::<Vec<_>>().join(", "),
+        GivenAnswer::Process(process) => names_in(setup, &[*process]),
+        GivenAnswer::Order(order) => names_in(setup, order),
         GivenAnswer::Message(_) => "a message".to_owned(),
         GivenAnswer::Event(event) => format!("step {event}"),
         GivenAnswer::Cut(_) => "a cut".to_owned(),
     }
+}
+
+/// The processes by the names that the student saw.
+fn names_in(setup: &Setup, processes: &[ProcessId]) -> String {
+    let started = setup.begin();
+    let names = started.as_ref().map_or(ProcessNames::LETTERS, |started| started.run.names());
+    names.of_each(processes).join(", ")
 }
 
 /// Grades each link in a text, counting equal links once. A link that cannot be graded gives an error, and a text with
@@ -159,5 +168,14 @@ mod tests {
         let table = reports_csv(&reports);
         assert!(table.starts_with("\"name\",\"lesson\",\"right\",\"of\",\"part 1\",\"answer 1\","), "{table}");
         assert!(table.contains("\r\n\"'=1+1\",") && table.contains("\r\n\"Berta\","), "{table}");
+    }
+
+    #[test]
+    fn an_answer_names_the_processes_of_its_own_run() {
+        let answer = |algorithm: &str| {
+            names_in(&Setup { algorithm: algorithm.to_owned(), ..Setup::default() }, &[ProcessId(1), ProcessId(0)])
+        };
+        assert_eq!(answer("raft"), "B, A");
+        assert_eq!(answer("mapreduce"), "Worker 1, Master");
     }
 }

@@ -114,7 +114,7 @@ impl Translator<'_> {
         for (index, range) in arguments_of(self.to, offer).iter().enumerate() {
             let value = given.get(index).map_or(range.default, |given| given.value_in(argument));
             if !(range.min..=range.max).contains(&value) {
-                let (min, max) = (range.text(range.min, self.from.names()), range.text(range.max, self.from.names()));
+                let (min, max) = (range.text(range.min, self.to.names()), range.text(range.max, self.to.names()));
                 return Err(format!("“{name}” only takes values from {min} to {max}"));
             }
             number = range.set_in(number, value);

@@ -38,7 +38,7 @@ impl ProcessId {
 }
 
 impl ProcessId {
-    /// Letter of the process, whatever its name is: for links, files and scripts.
+    /// Letter of the process, as links, files, and scripts write it.
     pub fn letter(self) -> String {
         match u8::try_from(self.0) {
             Ok(index @ 0..26) => char::from(b'A' + index).to_string(),

@@ -5,6 +5,7 @@
 use std::fmt::Display;
 
 use super::ProcessId;
+use super::names::ProcessNames;
 use super::state_picture::PartStyle;
 
 /// The most items of a queue that are drawn. The middle of a longer one becomes a count.
@@ -285,7 +286,7 @@ impl ProcessParts {
         voters: impl IntoIterator<Item = ProcessId>,
         needs: u32,
     ) {
-        let pips = pips(&Vec::from_iter(counted), &Vec::from_iter(voters));
+        let pips = pips(&Vec::from_iter(counted), &Vec::from_iter(voters), ProcessNames::LETTERS);
         self.add(label, PartForm::Tally { needs }, pips);
     }
 
@@ -339,9 +340,10 @@ impl ProcessParts {
 }
 
 /// A pip for each process that has been counted, followed by a pending one for each of the other voters.
-pub fn pips(counted: &[ProcessId], voters: &[ProcessId]) -> Vec<PartItem> {
+pub fn pips(counted: &[ProcessId], voters: &[ProcessId], names: ProcessNames<'_>) -> Vec<PartItem> {
     let missing = voters.iter().filter(|voter| !counted.contains(voter));
-    counted.iter().map(PartItem::new).chain(missing.map(|voter| PartItem::new(voter).pending(true))).collect()
+    let pip = |process: &ProcessId| PartItem::new(names.of(process));
+    counted.iter().map(pip).chain(missing.map(|voter| pip(voter).pending(true))).collect()
 }
 
 #[cfg(test)]

@@ -68,7 +68,7 @@ impl Setup {
         process.0 - first + 1
     }
 
-    /// “Server,” “Client 2,” or a letter if the program has no roles.
+    /// “Server” or “Client 2.” A process without a role keeps its letter.
     fn name_of(&self, program: &Definition, process: ProcessId) -> String {
         match program.role(self.role_of(process)) {
             Some(role) if role.count.is_some() => format!("{} {}", role.name.name, self.number_of(process)),

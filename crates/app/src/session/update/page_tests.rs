@@ -1,5 +1,7 @@
 //! Going to the home page, the charts, and comparisons, and leaving them again.
 
+use std::rc::Rc;
+
 use crate::charts::state::View;
 use crate::charts::viewer::ChartMessage;
 use crate::lesson::{Lecture, LectureItem, LectureStep};
@@ -162,6 +164,7 @@ fn escape_lifts_the_blank_screen_of_a_comparison_and_keeps_its_slide() {
 #[test]
 fn going_home_stops_waiting_for_a_question() {
     let mut session = on_page("raft", "two-crowns");
+    session.view.questions = Rc::default();
     let question = QuestionRef { algorithm: Some("paxos".to_owned()), scenario: "two-proposers".to_owned(), index: 0 };
     session.handle(QuestionMessage::Open(question));
     assert!(session.awaited_question().is_some());

@@ -21,6 +21,7 @@ mod words;
 pub use properties::Ghost;
 
 use super::state_based::{Replica, RoundRobin, Timer, merge_entries};
+use crate::model::ProcessNames;
 use crate::sim::prelude::*;
 
 /// State of a replica.
@@ -314,7 +315,7 @@ impl Replica for CrdtCounters {
 
     /// The value that a query returns, as text.
     fn reads(&self) -> String {
-        self.state.crdt.value().to_value().to_string()
+        self.state.crdt.value().to_value().to_phrase(ProcessNames::LETTERS)
     }
 
     fn period(options: &Options) -> u64 {

@@ -120,7 +120,7 @@ fn draw(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, (width,
     list.fill_rect(Rect::new(0.0, 0.0, width, height), Fill::Solid(Tone::Panel));
     list.fill_rect(geometry.past(), Fill::Solid(Tone::Canvas));
     let (table, is_cut) = if has_table {
-        table::draw(&mut list, (input, &cast), outline, options, &geometry, &plan, input.names())
+        table::draw(&mut list, (input, &cast), outline, options, &geometry, &plan)
     } else {
         (StateTable::default(), has_pane && pane::draw(&mut list, input, options, &geometry))
     };

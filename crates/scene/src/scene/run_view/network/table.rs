@@ -6,7 +6,7 @@ use super::CONTROLS_HEIGHT;
 use super::crowd::draw_dot;
 use super::layout::MAX_CAPTIONED;
 use super::parts::cast::Cast;
-use crate::model::{ProcessId, ProcessNames};
+use crate::model::ProcessId;
 use crate::scene::draw::display_list::{DisplayList, HitShape, HitTarget, Stroke};
 use crate::scene::draw::path::{Rect, pt};
 use crate::scene::draw::theme::Tone;
@@ -156,7 +156,6 @@ pub fn draw(
     options: &RunOptions,
     geometry: &Geometry,
     plan: &TablePlan,
-    names: ProcessNames<'_>,
 ) -> (StateTable, bool) {
     let (past, sizes, counts) = (geometry.past(), geometry.row_sizes(), counts_height(geometry));
     list.line(geometry.point(geometry.now, 0.0), pt(past.right(), past.bottom()), Stroke::new(Tone::Hairline, 1.0));
@@ -167,7 +166,7 @@ pub fn draw(
     let rows: Vec<f32> = geometry.lanes.iter().map(|(_, middle)| *middle).collect();
     let area = Rect { y: geometry.table.y + counts, h: geometry.table.h - counts, ..geometry.table };
     let frame = TableFrame { area, left: first_column(geometry), rows: &rows, pitch: geometry.pitch, sizes };
-    let is_cut = blocks::draw(list, &table, plan, &frame, &outline.samples, names);
+    let is_cut = blocks::draw(list, &table, plan, &frame, &outline.samples, input.names());
     for &(process, middle) in &geometry.lanes {
         let (at, radius) = (pt(disc_x(geometry), middle), geometry.disc_radius());
         mark_if_told(list, options, process, (at, radius));

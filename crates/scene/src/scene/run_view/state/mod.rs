@@ -74,15 +74,7 @@ pub fn state_view(input: &SceneInput<'_>, outline: &Outline, options: &RunOption
     list.fill_rect(if has_table { geometry.past() } else { whole }, Fill::Solid(Tone::Canvas));
     let names = input.names();
     let (table, mut is_cut) = match has_table {
-        true => table::draw(
-            &mut list,
-            (input, &Cast::of(input, outline, options)),
-            outline,
-            options,
-            &geometry,
-            &plan,
-            names,
-        ),
+        true => table::draw(&mut list, (input, &Cast::of(input, outline, options)), outline, options, &geometry, &plan),
         false => (StateTable::default(), false),
     };
     let mut plot = geometry.plot;

@@ -75,7 +75,7 @@ fn part_of(label: &'static str, cell: &StateCell, process_count: u16, names: Pro
         StateCell::Quorum { members, needed, total, subject } => {
             // The table doesn't say who the missing voters are, unless everybody is one.
             let everybody: Vec<ProcessId> = ProcessId::all(process_count).filter(|_| *total == process_count).collect();
-            let mut pips = pips(members, &everybody);
+            let mut pips = pips(members, &everybody, names);
             pips.resize(pips.len().max(usize::from(*total)), PartItem::new("").pending(true));
             ProcessPart { subject: subject.clone(), ..part(PartForm::Tally { needs: u32::from(*needed) }, pips) }
         }

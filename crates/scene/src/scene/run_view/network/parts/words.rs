@@ -27,15 +27,14 @@ pub fn add_part_columns(table: &mut StateTable, input: &SceneInput<'_>, outline:
             let in_columns = table.columns[..own_count].iter().any(|known| known.column.name == name);
             if pairs.is_empty() { in_columns } else { pairs.iter().any(|(known, _)| *known == name) }
         };
-        let texts = {
-            let data = reader.shown(process, input.world.true_time(), true).unwrap_or_default();
-            let fill = data.fill.map(|fill| (FILL_HEADING, fill.text));
-            let label = |part: &ProcessPart| if part.label.is_empty() { UNLABELED_HEADING } else { part.label };
-            let missing = data.parts.iter().filter(|part| !part.column.is_some_and(is_in_table));
-            fill.into_iter()
-                .chain(missing.map(|it| (label(it), part_text(it, input, is_question_open))))
-                .collect::<Vec<_>>()
-        };
+        let data = reader.shown(process, input.world.true_time(), true).unwrap_or_default();
+        let fill = data.fill.map(|fill| (FILL_HEADING, fill.text));
+        let label = |part: &ProcessPart| if part.label.is_empty() { UNLABELED_HEADING } else { part.label };
+        let missing = data.parts.iter().filter(|part| !part.column.is_some_and(is_in_table));
+        let texts = fill
+            .into_iter()
+            .chain(missing.map(|it| (label(it), part_text(it, input, is_question_open))))
+            .collect::<Vec<_>>();
         for (label, text) in texts.into_iter().filter(|(_, text)| !text.is_empty()) {
             add_cell(table, (index, own_count), label, text);
         }
