@@ -94,13 +94,8 @@ pub fn check(options: &CheckArguments, out: &mut impl Write) -> Result<ExitOutco
     });
     let shortest_found = found.min_by_key(|(_, counterexample)| counterexample.schedule.choices.len());
     let forked_document = shortest_found.map(|(index, counterexample)| {
-        with_counterexample(
-            &document,
-            &world,
-            start_event,
-            counterexample,
-            property_infos[usize::from(goals[index].0)].name,
-        )
+        let name = property_infos[usize::from(goals[index].0)].name;
+        with_counterexample(&document, &world, start_event, counterexample, name)
     });
     counterexample::save(forked_document.as_ref(), options.save.as_deref())?;
     let report_on = |index| property_report(&staged_check, &world, index, goals[index], &results[index], timed_out);
