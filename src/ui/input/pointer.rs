@@ -120,7 +120,7 @@ impl App {
             let select = session.to_whole_run(SelectionMessage::Select(Selection::Event(event)).into());
             (select, pinned != Some(event) && (pinned.is_none() || has_pair))
         };
-        self.perform(ctx, select.into());
+        self.perform(ctx, select);
         if starts_pair {
             self.perform(ctx, CausalityMessage::Pin.into());
         }

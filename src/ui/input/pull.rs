@@ -73,7 +73,7 @@ impl App {
             self.time_drag = Some(TimeDrag { has_moved: true, ..drag });
             self.move_cut_to(process, position)
                 .into_iter()
-                .for_each(|it| ctx.link().send_message(AppMessage::Session(it.into())));
+                .for_each(|it| ctx.link().send_message(AppMessage::Session(it)));
             return true;
         }
         let steps = pointer_px.map_or(0.0, |pointer_px| (pointer_px - drag.start_px) / DRAG_PX_PER_STEP).round() as i64;
@@ -89,7 +89,7 @@ impl App {
             let seek = session.to_whole_run(Input::Playback(PlaybackMessage::Seek(target_event)));
             (target_event != shown.playback.event).then_some(seek)
         };
-        seek.into_iter().for_each(|seek| ctx.link().send_message(AppMessage::Session(seek.into())));
+        seek.into_iter().for_each(|seek| ctx.link().send_message(AppMessage::Session(seek)));
         drag.has_moved
     }
 

@@ -80,7 +80,7 @@ fn drag_handle(index: usize, handle: &DragHandle, drag: &Rc<Drag>, dispatch: &Ca
                     .cast::<Element>()
                     .is_some_and(|figure| figure.set_pointer_capture(event.pointer_id()).is_ok());
             drag.held_grip.set(is_held.then_some((lab_move, event.client_x(), lab_move.number)));
-            dispatch.emit(select().into());
+            dispatch.emit(select());
         });
         html! { <path d={outline.clone()} {onpointerdown} /> }
     };

@@ -41,7 +41,7 @@ pub fn get_item(
     match object {
         Datum::List(list) => {
             let offset = list_offset(object, list.items.len(), index, symbol_names, names)?;
-            list.items.get(offset).cloned().ok_or_else(|| ErrorKind::EmptyCollection(Element::Indexed))
+            list.items.get(offset).cloned().ok_or(ErrorKind::EmptyCollection(Element::Indexed))
         }
         Datum::Map(map) => map
             .items

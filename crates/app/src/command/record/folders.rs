@@ -19,7 +19,7 @@ pub fn scratch_folder() -> Result<TempDir, CommandError> {
     // Other students may use the same computer.
     #[cfg(unix)]
     builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o700));
-    Ok(builder.prefix("orrery-record-").tempdir().map_err(cannot_write(&std::env::temp_dir()))?)
+    builder.prefix("orrery-record-").tempdir().map_err(cannot_write(&std::env::temp_dir()))
 }
 
 /// The folder for kept recordings. It is made before the tests run, so that a bad name can't cost a rare recording.

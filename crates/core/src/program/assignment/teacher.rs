@@ -64,7 +64,7 @@ pub fn parse_specification(text: &str) -> Result<Specification, Vec<ProgramError
     }
     if let Some(line) = header_line(&parser.sections.source_lines, playground_header) {
         let problem = ErrorKind::message("an assignment has no playground; remove this section");
-        parser.sections.block_parser.report(start_of_line(line), problem.into());
+        parser.sections.block_parser.report(start_of_line(line), problem);
     }
     let TeacherParser { sections, mut specification, .. } = parser;
     let charts = header_line(&sections.source_lines, charts_header);
