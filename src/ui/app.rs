@@ -9,7 +9,7 @@ use yew::prelude::*;
 use super::api::api;
 use super::browser::address::Address;
 use super::browser::focus::FocusTracker;
-use super::browser::preferences::{PreferenceChanges, restore_live_speed, restore_preferences};
+use super::browser::preferences::{PreferenceChanges, migrate_speed, restore_preferences};
 use super::browser::{address, browser, crash_page, location};
 use super::canvas::animation::AnimationLoop;
 use super::canvas::colours::CanvasColours;
@@ -28,9 +28,9 @@ use super::workers::jobs::BackgroundJobs;
 use super::{audience, home, learn, parts, search, tools};
 use crate::player::PlayerInput;
 use crate::player::message::{
-    Drawer, OpenMessage, PanelMessage, PinMessage, PlayMessage, PlaybackMessage, QuestionMessage, RunMessage,
+    Drawer, OpenMessage, PanelMessage, PinMessage, PlaybackMessage, QuestionMessage, RunMessage, Tool,
 };
-use crate::player::run::playback::SPEEDS;
+use crate::player::run_page::playground::clock::micros_to_next_event;
 use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::Theme;
 use crate::scene::run_view::options::Picture;
@@ -44,8 +44,7 @@ pub type SharedSession = Rc<RefCell<Session>>;
 /// The picture of the run, while it is on the page.
 pub type SharedPicture = Rc<RefCell<Option<PictureCanvas>>>;
 
-/// Above this speed in events per second, the text beside the picture is updated only at intervals of this many ms.
-const MAX_LEGIBLE_SPEED: f32 = 50.0;
+/// While events go by faster than anyone can read, the text beside the picture is updated at intervals of this many ms.
 const TEXT_UPDATE_MS: f64 = 120.0;
 
 /// Root component: the session, and the state of the page that is no part of it.
@@ -129,6 +128,11 @@ fn page_title(session: &Session) -> Option<String> {
     }
 }
 
+/// Whether the next event comes before the text about the current one could be rendered and read.
+fn is_rushing(session: &Session) -> bool {
+    session.playback.playing && (micros_to_next_event(session) as f64) < 1_000.0 * TEXT_UPDATE_MS
+}
+
 impl Component for App {
     type Message = AppMessage;
     type Properties = ();
@@ -144,6 +148,9 @@ impl Component for App {
         let run = browser::run_in_address();
         session.drawer = Some(Drawer::default());
         let (embed, tool, route) = (Embed::from_address(), address::named_tool(), address::named_route());
+        session.view.reduces_motion = browser::prefers_reduced_motion();
+        // The Steps tool is there to go through every event.
+        session.view.skips_routine = tool != Some(Tool::Steps);
         if !run.is_empty() {
             session.run.is_placeholder = true;
             session.handle(address::open_message(run));
@@ -456,9 +463,8 @@ impl App {
             return false;
         }
         self.perform(ctx, message);
-        let is_fast =
-            self.session.borrow().playback.playing && SPEEDS[self.session.borrow().view.speed] > MAX_LEGIBLE_SPEED;
-        if is_tick && is_fast && browser::now_ms() - self.rendered_at < TEXT_UPDATE_MS {
+        let is_fast = is_tick && is_rushing(&self.session.borrow());
+        if is_fast && browser::now_ms() - self.rendered_at < TEXT_UPDATE_MS {
             // Repaint only the picture: the text changes too fast to be read.
             self.refresh_picture();
             return false;
@@ -491,23 +497,14 @@ impl App {
         }
         let preferences = PreferenceChanges::before(&input, &self.session.borrow());
         self.focus.remember_focused();
-        let opens_playground =
-            matches!(input, Input::Player(PlayerInput::Play(PlayMessage::Open(_) | PlayMessage::Continue)));
-        let offers_experiment = matches!(input, Input::Player(PlayerInput::Play(PlayMessage::Open(_))));
+        self.session.borrow_mut().view.reduces_motion = browser::prefers_reduced_motion();
         self.session.borrow_mut().handle(input);
-        if opens_playground {
-            let mut session = self.session.borrow_mut();
-            session.playback.playing &= !browser::prefers_reduced_motion();
-            if offers_experiment && self.embed.is_none() {
-                session.count_down_to_experiment();
-            }
-        }
         preferences.store_changed(&self.session.borrow());
         if std::mem::take(&mut self.session.borrow_mut().workspace.work.has_imported_preferences) {
             restore_preferences(&mut self.session.borrow_mut());
             self.uses_single_keys = browser::uses_single_keys();
         }
-        restore_live_speed(&mut self.session.borrow_mut());
+        migrate_speed(&mut self.session.borrow_mut());
         if !handling.keeps_tooltip {
             // The hovered mark may have moved or be hidden now.
             self.clear_hover();

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::browser::browser;
 use super::run_page::WatchParts;
-use super::run_page::footer::scenario::{playback_controls, story_timeline};
+use super::run_page::footer::{HostButtons, bar};
 use super::widgets::icon::icon;
 use crate::player::Shown;
 use crate::player::run_page::heading::lines::Heading;
@@ -70,18 +70,15 @@ pub fn draw(
     draw_views(shown, (input, &outline(shown)), (views, &options), size, |timeline| timeline)
 }
 
-/// The parts around those pictures, which are only one row of controls.
+/// The parts around those pictures, which are only the bar.
 pub fn parts(session: &Session, dispatch: &Callback<Input>) -> WatchParts {
     let (view, fragment) = (session.watch_view(), browser::fragment());
     let full_page_url = format!("{}{fragment}", browser::address().split('?').next().unwrap_or_default());
-    let footer = html! {
-        <footer class="row">
-            { playback_controls(session, dispatch) }
-            <span class="count"><b>{ session.playback.event }</b>{ format!(" of {}", session.recording().last()) }</span>
-            if let Some(view) = view.as_ref().filter(|_| !session.is_live()) { { story_timeline(session, view, dispatch) } }
-            <a class="row-full" href={full_page_url} target="_blank" rel="noopener">{ icon(GlyphKind::IconOrrery) }<span>{ "Open in Orrery" }</span></a>
-        </footer>
+    let last = html! {
+        <a class="row-full" href={full_page_url} target="_blank" rel="noopener">{ icon(GlyphKind::IconOrrery) }<span>{ "Open in Orrery" }</span></a>
     };
+    let extras = html! { <span class="count"><b>{ session.playback.event }</b>{ format!(" of {}", session.recording().last()) }</span> };
+    let footer = bar(session, HostButtons { extras, last }, dispatch);
     WatchParts {
         heading: html! { <h1 class="unseen">{ session.run.title.clone() }</h1> },
         footer,

@@ -10,10 +10,11 @@ use super::widgets::menu;
 use crate::explore::name_and_purpose;
 use crate::explore::places::hub_tabs;
 use crate::player::run_page::heading::lines::Heading;
-use crate::player::run_page::playground::experiment;
 use crate::player::{PlayerInput, Shown};
 use crate::session::Input;
 use crate::session::route::{Page, Route};
+
+const PLAYGROUND_PAGE: &str = "page=playground";
 
 /// A link for each tab. `current` gives the value of `aria-current` for a tab's address.
 /// If the algorithm's playground is open already, its tab returns to it, so that the user keeps their moves.
@@ -41,7 +42,10 @@ fn row(name: &'static str, links: Html) -> Html {
 /// The tabs above a page that is about one algorithm.
 pub fn above_page(shown: &Shown, route: &Route, dispatch: &Callback<Input>) -> Option<Html> {
     let algorithm = route.algorithm.as_deref().filter(|id| !hub_tabs(id).is_empty())?;
-    let current = |address: &str| (route.query().as_deref() == Some(address)).then_some("page");
+    let current = |address: &str| match route.page {
+        Page::Scenarios => address.ends_with(PLAYGROUND_PAGE).then_some("true"),
+        _ => (route.query().as_deref() == Some(address)).then_some("page"),
+    };
     let has_playground = shown.live.is_some() && shown.run.entry.card.id == algorithm;
     Some(row(name_and_purpose(algorithm)?.0, links(algorithm, has_playground, &current, dispatch)))
 }
@@ -54,8 +58,7 @@ pub fn run_heading(shown: &Shown, text: &Heading, extra: Html, dispatch: &Callba
         return heading(shown, text, extra, dispatch);
     }
     let tabs = cached((card.id, card.name, is_live), dispatch, |&(id, name, is_live), dispatch| {
-        let (page, value) = if is_live { ("page=playground", "page") } else { ("page=scenarios", "true") };
-        let links = links(id, is_live, &|address| address.ends_with(page).then_some(value), dispatch);
+        let links = links(id, is_live, &|address| address.ends_with(PLAYGROUND_PAGE).then_some("page"), dispatch);
         // The style sheet shows the menu where the row has no room.
         html! {
             <>
@@ -67,9 +70,8 @@ pub fn run_heading(shown: &Shown, text: &Heading, extra: Html, dispatch: &Callba
             </>
         }
     });
-    let is_experiment = is_live && experiment::scripted(shown).is_some();
     let title = html! {
-        <div class={classes!("hub-line", is_live.then_some("is-live"), is_experiment.then_some("is-experiment"))}>
+        <div class="hub-line">
             { tabs }
             <p class="title-line"><span>{ text.title.join(" · ") }</span>{ extra }</p>
         </div>

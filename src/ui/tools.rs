@@ -21,20 +21,20 @@ use super::browser::address::{Address, HistoryEntry};
 use super::browser::sheets;
 use super::canvas::export;
 use super::learn::LessonFocus;
+use super::run_page::footer::{HostButtons, requests};
 use super::run_page::heading::{Terms, terms};
 use super::run_page::menus::popover;
-use super::run_page::playground::{self, LiveFrames};
+use super::run_page::playground;
 use super::run_page::{WatchParts, drawer, scenario};
 use super::workers::jobs::ToolSync;
 use super::workers::{jobs, sweep_runner, task};
-use super::{challenge, charts, overlays, side_by_side, work, write};
+use super::{challenge, charts, overlays, work, write};
 use crate::document::read_plain_link;
 use crate::player::Shown;
 use crate::player::message::Tool;
 use crate::player::run_page::panels::export::{ExportOptions, ExportViews};
 use crate::player::run_page::picture::side_chart;
 use crate::player::run_page::playground::clock::live_clock;
-use crate::scene::draw::display_list::HitTarget;
 use crate::scene::draw::theme::{Hue, Theme};
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::input::time_scale::TimeAxis;
@@ -60,8 +60,6 @@ pub struct Watching {
     pub picture_switch: fn(&Shown, &Callback<Input>) -> Html,
     pub playground_parts: fn(&Session, &Callback<Input>) -> WatchParts,
     pub home_page: fn(&Session, &Callback<Input>) -> Html,
-    /// Runs the clock of a playground for a frame of this many milliseconds, unless a message is pointed at.
-    pub advance_playground: fn(&mut LiveFrames, &mut Session, Option<HitTarget>, f64),
     pub live_clock: fn(&Shown) -> LiveClock,
     /// Finds the glossary's terms in a text.
     pub glossary_terms: fn(&Shown, &str, &Callback<Input>) -> Terms,
@@ -81,13 +79,10 @@ pub struct Drawer {
     /// The card about two events.
     pub pair_card: fn(&Shown, &Callback<Input>) -> Html,
     pub page_classes: fn(&Shown) -> Classes,
-    /// The one setting that a playground also shows beside its headline. It needs the parser.
-    pub main_choice: fn(&Shown, &Callback<Input>) -> Option<Html>,
     /// The chart beside a playground's network, for screen readers.
     pub chart_in_words: fn(&Shown) -> String,
-    /// The contents of a playground's menus, which are closed at first.
-    pub more_menu: fn(&Shown, &Callback<Input>) -> Html,
-    pub rules_menu: fn(&Shown, &Callback<Input>) -> Html,
+    /// The menu beside a playground's main request, which is closed at first.
+    pub request_list: fn(&Shown, &Callback<Input>) -> Html,
 }
 
 /// Functions of the tools, for the rest of the page.
@@ -110,8 +105,8 @@ pub struct Tools {
     pub program_editor: fn(&App, &Callback<Input>) -> Option<Html>,
     /// The popover of the selected message or process.
     pub popover: fn(&Session, &Callback<Input>) -> Html,
-    /// The button that compares the run with another one.
-    pub compare_button: fn(&Callback<Input>) -> Html,
+    /// The buttons of the bar while presenting.
+    pub slide_buttons: fn(&Session, HostButtons, &Callback<Input>) -> HostButtons,
     /// The button that opens the charts, with these classes. It is empty if the run has no measures.
     pub charts_button: fn(&Shown, &'static str, &Callback<Input>) -> Html,
     /// Marks the events that belong to lines of the user's program.
@@ -192,7 +187,6 @@ const PLAIN_WATCHING: Watching = Watching {
     picture_switch: super::run_page::picture::switch::picture_switch,
     playground_parts: playground::playground_parts,
     home_page: super::home::page,
-    advance_playground: playground::advance,
     live_clock,
     glossary_terms: terms::glossary_terms,
     colored_words: Shown::colored_words,
@@ -222,10 +216,8 @@ pub fn install_drawer() {
         timeline_controls: drawer::timeline::controls,
         pair_card: super::run_page::overlay::pair::pair_card,
         page_classes: drawer::timeline::page_classes,
-        main_choice: playground::main_choice,
         chart_in_words: side_chart::in_words,
-        more_menu: playground::more_menu,
-        rules_menu: playground::rules_menu,
+        request_list: requests::request_list,
     }));
 }
 
@@ -256,7 +248,7 @@ pub fn install_tools() {
         overlays: overlays::overlays,
         program_editor: write::program_editor,
         popover: popover::popover,
-        compare_button: side_by_side::compare_button,
+        slide_buttons: super::audience::slide_buttons,
         charts_button: charts::charts_button,
         mark_program_events: write::mark_program_events,
         follow_lesson: LessonFocus::follow,

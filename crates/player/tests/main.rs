@@ -10,4 +10,5 @@ mod fault_sentences;
 mod fuzz_documents;
 mod restarting;
 mod scripts;
+mod stories;
 mod twin_worlds;

@@ -187,7 +187,7 @@ fn without_narration_a_notice_says_that_a_change_made_a_fork() {
     let said = &session.feedback.notice.as_ref().expect("a notice").text;
     assert_eq!(said, "You changed the past, so you’re now in a fork. Undo takes you back.");
     session.handle(QuestionMessage::ShowTools(false));
-    let end = session.watch_view().expect("it is watched").milestones.last().expect("an ending").event;
+    let end = session.story_end();
     session.handle(orrery_player::player::message::PlaybackMessage::Seek(end));
     assert!(session.watch_view().expect("it is watched").sentence.starts_with("E is now the leader."));
 }

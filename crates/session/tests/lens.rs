@@ -12,7 +12,6 @@ use orrery_player::player::message::{
     ActMessage, LensMessage, PlaybackMessage, RunMessage, SelectionMessage, ViewMessage,
 };
 use orrery_player::player::run_page::drawer::code::pseudocode;
-use orrery_player::player::run_page::menus::choices::what_if_choices;
 use orrery_player::player::run_page::menus::inspector::inspector;
 use orrery_player::player::run_page::menus::selection::selection_menu;
 use orrery_player::player::run_page::picture::lens::{clock_text, last_heard, lens_sentence, lenses};
@@ -366,7 +365,7 @@ fn a_value_written_at_an_isolated_leader_is_in_no_other_view_whatever_key_is_pre
     // Looking at everything changes the selection, which the next key needs.
     let leak = |session: &mut Session| {
         let selection = session.selection.selection;
-        let menus = format!("{:?} {:?}", selection_menu(session.visible()), what_if_choices(session.visible()));
+        let menus = format!("{:?}", selection_menu(session.visible()));
         let mut texts = everything(session).texts;
         texts.push(("menus".to_owned(), menus));
         session.handle(SelectionMessage::Select(selection));

@@ -34,6 +34,7 @@ fn keys_step_and_jump_to_either_end() {
 #[test]
 fn shift_and_an_arrow_go_from_one_key_event_to_the_next() {
     let mut session = landing();
+    session.view.reduces_motion = true;
     let events = session.recording().len();
     press(&mut session, &["Home"]);
     let stops = [(); 6].map(|()| step_after(&mut session, &["Shift+ArrowRight"]));

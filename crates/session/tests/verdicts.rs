@@ -199,7 +199,6 @@ fn check_move(session: &mut Session, change: Input) -> (Vec<&'static str>, Vec<S
         println!("{} {}{kind}: {text}", session.card().id, if event == end { "END " } else { "" });
         let is_right = is_true
             && view.sentence.ends_with(['.', '”'])
-            && view.context_line == narrate(recording, moved)
             && !EMPTY_PHRASES.iter().any(|phrase| view.sentence.contains(phrase))
             && is_true_of_success(&second_line, &session.world())
             && (event < end || is_true_of_properties(&second_line, &session.world()));
@@ -245,8 +244,6 @@ fn a_write_to_a_stale_leader_is_followed_until_it_is_overwritten() {
     let leader = others.find(|it| session.world().style(*it) == RoleStyle::Leader).expect("the majority has one");
     change_and_play(&mut session, write(b, 3));
     assert_eq!(headline(&session), "B can’t commit x=3, because it can reach only 2 of 5 servers.");
-    let context = session.watch_view().expect("the run is watched").context_line;
-    assert_eq!(context, "B appends x=3 to its log as entry 2 and sends AppendEntries.");
     change_and_play(&mut session, write(leader, 4));
     assert!(headline(&session).ends_with("commits x=4."), "{}", headline(&session));
     change_and_play(&mut session, ActMessage::Action(Action::Fault(Fault::HealAll)));

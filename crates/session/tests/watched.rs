@@ -31,11 +31,8 @@ use orrery_sim::sim::Action;
 use orrery_sim::trace::Recording;
 
 pub fn add_checks(walk: &mut Walk<RecordedScenario>) {
-    walk.each(the_first_play_stops_soon_at_a_mark_with_a_reason);
+    walk.each(the_first_key_step_has_a_sentence);
 }
-
-/// Longest time to the first mark, in seconds.
-const PATIENCE: f32 = 6.0;
 
 fn opened(algorithm: &str, scenario: &str) -> Session {
     let mut session = Session::landing();
@@ -45,27 +42,21 @@ fn opened(algorithm: &str, scenario: &str) -> Session {
     session
 }
 
-/// Plays until the run stops by itself. Returns the seconds that it took.
-fn play(session: &mut Session) -> f32 {
+/// Plays until the run stops by itself.
+fn play(session: &mut Session) {
     session.handle(PlaybackMessage::TogglePlay);
-    let mut seconds = 0.0;
-    while session.playback.playing {
-        seconds += 1.0 / session.pace();
-        session.handle(PlaybackMessage::Tick(1));
-        assert!(seconds < 1_000.0, "it never stops");
-    }
-    seconds
+    sessions::play(session);
 }
 
-fn the_first_play_stops_soon_at_a_mark_with_a_reason(run: &RecordedScenario) {
+fn the_first_key_step_has_a_sentence(run: &RecordedScenario) {
     let mut session = opened(run.entry.card.id, run.shipped.id);
     let view = session.watch_view().expect("it is watched");
-    assert!(!view.introduction.is_empty() && view.sentence.ends_with(['?', '.', '!']), "{}", view.sentence);
-    let seconds = play(&mut session);
+    assert!(view.sentence.trim_end_matches(['”', ')']).ends_with(['?', '.', '!']), "{}", view.sentence);
+    session.handle(PlaybackMessage::NextInteresting);
+    sessions::play(&mut session);
     let view = session.watch_view().expect("it is watched");
     let place = format!("event {}", session.playback.event);
-    assert!(session.playback.event > 0 && seconds <= PATIENCE, "{place}: {seconds} s");
-    assert!(view.milestones.iter().any(|mark| mark.event == session.playback.event), "{place}: no mark");
+    assert!(story_milestones(&session)[1..].contains(&session.playback.event), "{place}: no key step");
     assert!(view.sentence.len() > 8 && !has_placeholder(&view.sentence), "{place}: {}", view.sentence);
 }
 
@@ -92,23 +83,20 @@ fn playing_goes_from_mark_to_mark_up_to_the_end_of_the_story() {
     let mut session = opened("raft", "cold-start");
     let mut told = vec![session.watch_view().expect("it is watched").sentence];
     while session.playback.event < 17 {
-        play(&mut session);
+        session.handle(PlaybackMessage::NextInteresting);
+        sessions::play(&mut session);
         told.push(session.watch_view().expect("it is watched").sentence);
     }
     let story = story("raft", "cold-start").expect("it has a story");
     assert_eq!(
         told,
         [
-            story.question,
+            &story.situation[..=story.situation.find('.').unwrap()],
             "B times out and sends RequestVote for term 1.",
             "B receives C’s vote in a RequestVoteResponse and becomes the leader of term 1.",
             story.ending,
         ]
     );
-    let ways = session.watch_view().expect("it is watched").suggestions;
-    let names: Vec<&str> = ways.iter().map(|way| way.choice.name.as_str()).collect();
-    assert_eq!(names[0], "What if B crashes?");
-    assert_eq!(names.len(), 3, "{names:?}");
 }
 
 #[test]
@@ -125,7 +113,7 @@ fn what_is_touched_can_be_broken_and_the_run_goes_on_from_there() {
     play(&mut session);
     assert!(session.playback.event > 8 && session.watch_view().expect("it is watched").can_undo);
     let view = session.watch_view().expect("it is watched");
-    assert_eq!(view.context_line, "You crash B.");
+    assert_eq!(view.context_line, story("raft", "cold-start").expect("it has a story").question);
     assert_eq!(view.sentence, "E has taken over from B as the leader.");
     assert_eq!(
         view.original.map(|original| (original.branch, original.label)),
@@ -212,10 +200,8 @@ fn after_three_runs_it_is_said_what_they_were_about() {
             play(&mut session);
         }
     }
-    let ways = session.watch_view().expect("it is watched").suggestions;
-    let sum_up = ways.last().expect("the run is over").choice.clone();
-    assert_eq!(sum_up.name, "Show summary");
-    session.handle(sum_up.message);
+    assert!(orrery_player::player::run_page::overlay::summary::is_summary_due(&session));
+    session.handle(QuestionMessage::ShowSummary);
     let summary = session.watch_view().and_then(|view| view.summary).expect("it was asked for");
     assert_eq!((summary.name.as_str(), summary.outcomes.len()), ("Raft", 3));
     assert_eq!(

@@ -92,7 +92,11 @@ fn a_found_liveness_bug_stops_where_the_property_turns_false() {
         .handle(WriteMessage::SetText(include_str!("../../../tests/data/plain-check/old-death-rumor.orr").to_owned()));
     search(&mut session);
     let watched = session.watch_view().expect("a run");
-    let turn = watched.milestones.iter().find(|stop| stop.label == "Turns false").expect("a stop").event;
+    let turn = orrery_player::player::run_page::footer::stops::timeline(&session)
+        .iter()
+        .find(|stop| stop.label == "Turns false")
+        .expect("a stop")
+        .event;
     let headline = format!("“Nobody is thought dead who is up” turns false at step {turn} and stays false.");
     assert_eq!((watched.sentence, turn < session.playback.event), (headline, true));
     assert_eq!(watched.context_line, "Counterexample for “nobody is thought dead who is up”");

@@ -23,7 +23,7 @@ use crate::session::{Input, Session};
 use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
 use crate::ui::own_page::Canvases;
-use crate::ui::run_page::footer::question::playback_button;
+use crate::ui::run_page::footer::playback::playback_button;
 use crate::ui::run_page::heading::with_names;
 use crate::ui::run_page::picture::sheet::NARROW_WINDOW_QUERY;
 use crate::ui::run_page::picture::state::hidden_table;

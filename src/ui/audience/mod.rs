@@ -12,9 +12,12 @@ use yew::prelude::*;
 use crate::paint::qr::full_screen_qr_code;
 use crate::player::Shown;
 use crate::player::questions::view::question_progress;
+use crate::player::state::question::Phase;
 use crate::scene::draw::glyph::GlyphKind;
+use crate::session::route::Page;
 use crate::session::{Input, LectureMessage, PresentMessage, Session, SpeakerMessage, VotesView};
 use crate::ui::browser::reach;
+use crate::ui::run_page::footer::HostButtons;
 use crate::ui::run_page::overlay::vote::{card_class, card_name};
 use crate::ui::run_page::panels::share;
 use crate::ui::widgets::buttons::{button, on_click_send};
@@ -38,15 +41,38 @@ pub fn overlay(session: &Session, dispatch: &Callback<Input>) -> Html {
             { text::title_band(session) }
             { text::text_slide(session) }
             if let Some(view) = session.workspace.lectures.votes_view(session) { { vote_counter(&view, dispatch) } }
-            if session.workspace.lectures.is_improvising(session) {
-                <button type="button" class="boxed room-continue" onclick={on_click_send(dispatch, Input::Speaker(SpeakerMessage::NextStep))}>{ "Continue the lecture" }</button>
-            }
             <div class="room-foot">
-                { presenter_buttons(dispatch) }
+                if !has_bar(session) { { presenter_buttons(dispatch) } }
                 if count > 0 { <progress max={count.to_string()} value={number.to_string()} aria-label={format!("{progress_noun} {number} of {count}")}></progress> }
             </div>
         </>
     }
+}
+
+/// Whether the audience sees a run, whose bar has the presenter's buttons.
+fn has_bar(session: &Session) -> bool {
+    let lectures = &session.workspace.lectures;
+    let is_covered = lectures.is_run_covered() || lectures.lecture_slide(session).is_some();
+    session.current_route().page == Page::Run && !session.shows_loading() && !is_covered
+}
+
+/// The bar of a presented run ends with *Reveal the answer* or *Next slide*, and has the presenter's buttons.
+pub fn slide_buttons(session: &Session, host: HostButtons, dispatch: &Callback<Input>) -> HostButtons {
+    let open_question = session.questions.active.as_ref().filter(|question| question.phase == Phase::Open);
+    let last = if let Some(question) = open_question {
+        // The remote's first press only frames the answers, but a click on this button is no accident.
+        let presses = if session.view.presenting.is_some_and(|presenting| presenting.framed) { 1 } else { 2 };
+        let dispatch = dispatch.clone();
+        let onclick = move |_| (0..presses).for_each(|_| dispatch.emit(PresentMessage::On.into()));
+        let disabled = session.playback.event < question.stop_event;
+        html! { <button key="reveal" type="button" class="wide primary" {disabled} {onclick}>{ "Reveal the answer" }</button> }
+    } else if session.workspace.lectures.lecture_progress().is_some() {
+        let onclick = on_click_send(dispatch, Input::Speaker(SpeakerMessage::NextStep));
+        html! { <button key="next" type="button" class="wide primary onward" {onclick}>{ "Next slide" }</button> }
+    } else {
+        host.last
+    };
+    HostButtons { extras: html! { <>{ host.extras }if has_bar(session) { { presenter_buttons(dispatch) } }</> }, last }
 }
 
 /// The classes by which the page's styles know what is shown.
@@ -117,7 +143,7 @@ fn vote_counter(view: &VotesView, dispatch: &Callback<Input>) -> Html {
     }
 }
 
-/// Buttons of the presenter. They appear when the pointer reaches them or the lower edge of the screen.
+/// Buttons of the presenter. Outside the bar, they appear when the pointer reaches them or the lower edge of the screen.
 fn presenter_buttons(dispatch: &Callback<Input>) -> Html {
     let control_button = |message: PresentMessage, title: &'static str, glyph: GlyphKind| {
         button(dispatch, Input::Present(message), "", title, icon(glyph))

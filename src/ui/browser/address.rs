@@ -90,7 +90,7 @@ pub fn names_home() -> bool {
 /// The message that leads to one of the app's own addresses without loading the page again, if there is one.
 pub fn input_for(address: &str) -> Option<Input> {
     match address.strip_prefix("?algorithm=").and_then(|rest| rest.strip_suffix("&page=playground")) {
-        Some(algorithm) => Some(PlayMessage::Open(Some(algorithm.to_owned())).into()),
+        Some(algorithm) => Some(PlayMessage::OpenStory(Some(algorithm.to_owned()), 0).into()),
         None if address.starts_with('#') => Some(open_message(address.to_owned())),
         None if address.starts_with("?compare=") => Some(SideBySideMessage::Open(address.to_owned()).into()),
         None => Route::read(address).map(Input::Go),
@@ -105,17 +105,18 @@ pub fn names_playground() -> bool {
 /// Opens the playground, or the scenario in `&scenario=ID`, or else the algorithm's first one. The session reports an
 /// unknown id.
 pub fn open_algorithm(session: &mut Session, algorithm: String) {
-    if names_playground() {
-        session.handle(PlayMessage::Open(Some(algorithm)));
-        session.playback.playing &= !browser::prefers_reduced_motion();
-        if !browser::is_embedded() {
-            session.count_down_to_experiment();
-        }
-        return;
-    }
     let starter = || explore::starter_scenario(&algorithm).map(str::to_owned);
     let scenario = browser::query_parameter("scenario").or_else(starter);
-    session.handle(RunMessage::Load { algorithm, scenario });
+    let is_free = browser::is_embedded() || browser::query_parameter("run").as_deref() == Some("free");
+    // A frame or a tool is there to show the scenario's own step, so the story doesn't play.
+    let shows_step = browser::is_embedded() || named_tool().is_some();
+    let message: Input = match scenario {
+        _ if names_playground() && is_free => PlayMessage::Open(Some(algorithm)).into(),
+        _ if names_playground() => PlayMessage::OpenStory(Some(algorithm), 0).into(),
+        Some(scenario) if !shows_step => RunMessage::Play { algorithm, scenario }.into(),
+        scenario => RunMessage::Load { algorithm, scenario }.into(),
+    };
+    session.handle(message);
 }
 
 /// The picture in `picture=network`, `picture=timeline`, or `picture=state`.
@@ -391,13 +392,13 @@ fn needs_file_beside(fragment: &str, session: &Session) -> bool {
     fragment.starts_with("#s=") && session.document().has_more_than_its_link()
 }
 
-/// Whether a playground has only run by itself since it was opened, perhaps into its first experiment.
+/// Whether a playground has only run by itself since it was opened.
 fn is_untouched(session: &Session) -> bool {
-    let is_first_experiment = experiment::scripted(session).is_some_and(|experiment| experiment.index == 0);
-    (is_first_experiment || !session.can_undo())
+    let start = experiment::scripted(session).map_or(0, |experiment| experiment.starts_at);
+    !session.can_undo()
         && session.pins.picture.is_none()
         && session.view.looks.stamp == session.default_stamp_kind()
-        && (session.playback.playing || session.playback.event == 0)
+        && (session.playback.playing || session.playback.event == start)
 }
 
 /// Fragment for what is shown: its name if it has one, else the link of the run.

@@ -2,19 +2,14 @@
 
 use super::browser;
 use crate::player::PlayerInput;
-use crate::player::message::{PlayMessage, ViewMessage};
-use crate::player::run_page::playground::pace::LIVE_SPEEDS;
+use crate::player::message::ViewMessage;
+use crate::player::run_page::playground::pace::nearest_speed;
 use crate::session::{Input, Keymap, PresentMessage, Session};
 use crate::ui::audience::screen;
 
 const SPEED_KEY: &str = "orrery.speed";
-/// The index of the fastest speed that is remembered for scenarios. Faster ones skip the key events.
+/// The index of the fastest speed that is remembered. At faster ones, the next story would be over at once.
 const MAX_STORED_SPEED: usize = 4;
-
-/// Each algorithm has its own pace, so each playground remembers its own speed.
-fn live_speed_key(session: &Session) -> String {
-    format!("{SPEED_KEY}.{}", session.card().id)
-}
 
 fn stored_number(key: &str) -> Option<u64> {
     browser::read_storage(key).filter(|_| !browser::is_embedded())?.parse().ok()
@@ -28,14 +23,19 @@ pub fn restore_preferences(session: &mut Session) {
     if let Some(index) = stored_number(SPEED_KEY) {
         session.view.speed = MAX_STORED_SPEED.min(index as usize);
     }
-    restore_live_speed(session);
+    migrate_speed(session);
 }
 
-/// Gives a playground the speed that was last chosen for it, unless it has one already.
-pub fn restore_live_speed(session: &mut Session) {
-    if session.live.as_ref().is_some_and(|live| live.chosen_speed.is_none()) {
-        let speed = stored_number(&live_speed_key(session)).filter(|speed| LIVE_SPEEDS.contains(speed));
-        session.live.iter_mut().for_each(|live| live.chosen_speed = speed);
+/// Earlier releases stored a speed for each playground. When that playground opens, the nearest speed takes its place.
+pub fn migrate_speed(session: &mut Session) {
+    let key = format!("{SPEED_KEY}.{}", session.card().id);
+    if session.is_live()
+        && let Some(micros_per_second) = stored_number(&key)
+    {
+        session.view.speed = nearest_speed(session, micros_per_second);
+        browser::write_storage(SPEED_KEY, &session.view.speed.to_string());
+        // If storage is refused, this is done again next time.
+        let _ = browser::storage().map(|storage| storage.remove_item(&key));
     }
 }
 
@@ -58,8 +58,7 @@ impl PreferenceChanges {
                 Input::Player(PlayerInput::View(ViewMessage::SetTheme(_) | ViewMessage::NextTheme))
             ),
             sets_keys: matches!(input, Input::Keymap(_)),
-            sets_speed: matches!(input, Input::Player(PlayerInput::Play(PlayMessage::SetSpeed(_))))
-                || matches!(input, Input::Player(PlayerInput::Playback(Faster | Slower | SetSpeed(_)))),
+            sets_speed: matches!(input, Input::Player(PlayerInput::Playback(Faster | Slower | SetSpeed(_)))),
             was_presenting: session.view.presenting.is_some(),
             advances_presentation: matches!(input, Input::Present(PresentMessage::On)),
         }
@@ -72,10 +71,7 @@ impl PreferenceChanges {
             browser::store_theme(session.view.looks.theme);
         }
         if self.sets_speed {
-            match session.live.as_ref().and_then(|live| live.chosen_speed).filter(|_| session.is_live()) {
-                Some(speed) => browser::write_storage(&live_speed_key(session), &speed.to_string()),
-                None => browser::write_storage(SPEED_KEY, &session.view.speed.to_string()),
-            }
+            browser::write_storage(SPEED_KEY, &session.view.speed.to_string());
         }
         if self.sets_keys {
             browser::store_keymap(&session.workspace.keymap.write());

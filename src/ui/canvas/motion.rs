@@ -19,46 +19,36 @@ pub struct Motion {
     /// The event, the branch and the jump count that were last shown.
     last_shown: (u32, usize, u32),
     step: Option<AnimatedStep>,
-    /// Fraction of an event by which playback has yet to go on.
-    events_due: f32,
 }
 
 impl Default for Motion {
     fn default() -> Motion {
-        Motion { last_shown: (u32::MAX, 0, 0), step: None, events_due: 0.0 }
+        Motion { last_shown: (u32::MAX, 0, 0), step: None }
     }
 }
 
 impl Motion {
     /// Starts an animation if the playhead has advanced by exactly one event since the last call.
-    pub fn follow(&mut self, shown: &Shown, events_per_second: f32, reduces_motion: bool) {
+    pub fn follow(&mut self, shown: &Shown, micros_to_next_event: impl Fn() -> u64, is_animated: bool) {
         let current = (shown.playback.event, shown.run.branch, shown.playback.jumps);
         if current == self.last_shown {
             return;
         }
         let is_one_step = current.0 == self.last_shown.0.wrapping_add(1) && current.2 == self.last_shown.2;
-        let duration_ms = if shown.playback.playing { STEP_MS.min(800.0 / events_per_second) } else { STEP_MS };
-        let is_animated = is_one_step && !reduces_motion && duration_ms > 40.0;
+        let duration_ms =
+            if shown.playback.playing { STEP_MS.min(0.000_8 * micros_to_next_event() as f32) } else { STEP_MS };
+        let is_animated = is_animated && is_one_step && duration_ms > 40.0;
         self.step = is_animated.then_some(AnimatedStep { to_event: current.0, elapsed_ms: 0.0, duration_ms });
         self.last_shown = current;
     }
 
-    /// Advances the animation. Returns the number of events by which playback must advance.
-    pub fn advance(&mut self, shown: &Shown, events_per_second: f32, elapsed_ms: f32) -> u32 {
+    pub fn advance(&mut self, elapsed_ms: f32) {
         if let Some(step) = &mut self.step {
             step.elapsed_ms += elapsed_ms;
             if step.elapsed_ms >= step.duration_ms {
                 self.step = None;
             }
         }
-        if !shown.playback.playing {
-            self.events_due = 0.0;
-            return 0;
-        }
-        self.events_due += elapsed_ms / 1000.0 * events_per_second;
-        let events = self.events_due as u32;
-        self.events_due -= events as f32;
-        events
     }
 
     /// The event that a step under way leads to, and the part of its time that has passed.

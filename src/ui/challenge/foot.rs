@@ -2,19 +2,17 @@
 
 use yew::prelude::*;
 
-use crate::player::message::BranchMessage;
-use crate::player::run_page::heading::narration::WatchView;
 use crate::player::state::question::Phase;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::words::sentence::capital;
 use crate::session::{ChallengeMessage, ChallengeView, Input, Session};
 use crate::ui::browser::{browser, clipboard};
-use crate::ui::run_page::footer::scenario::{playback_controls, story_timeline};
+use crate::ui::run_page::footer::{HostButtons, bar};
 use crate::ui::run_page::menus::moves::move_menu;
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::icon;
 
-pub fn footer(session: &Session, view: &ChallengeView, watch: &WatchView, dispatch: &Callback<Input>) -> Html {
+pub fn footer(session: &Session, view: &ChallengeView, dispatch: &Callback<Input>) -> Html {
     let button = |key: &'static str, is_primary: bool, message: ChallengeMessage| {
         let class = if is_primary { "wide primary" } else { "wide boxed" };
         html! { <button {key} type="button" {class} onclick={on_click_send(dispatch, message)}>{ key }</button> }
@@ -42,9 +40,6 @@ pub fn footer(session: &Session, view: &ChallengeView, watch: &WatchView, dispat
         _ if view.phase == Phase::Running => html! {},
         _ => html! {
             <>
-                if watch.can_undo {
-                    <button key="undo" type="button" class="wide" onclick={on_click_send(dispatch, BranchMessage::Undo)}>{ icon(GlyphKind::IconBack) }{ "Undo" }</button>
-                }
                 <button key="hint" type="button" class="wide" aria-pressed={view.hint.is_some().to_string()}
                     onclick={on_click_send(dispatch, ChallengeMessage::ToggleHint)}>{ "Hint" }</button>
                 <button key="give-up" type="button" class="wide" title="Give up, or claim that it can’t be done"
@@ -53,13 +48,7 @@ pub fn footer(session: &Session, view: &ChallengeView, watch: &WatchView, dispat
             </>
         },
     };
-    html! {
-        <footer class="foot watch-foot challenge-foot">
-            <div class="foot-next">{ buttons }</div>
-            <div class="foot-time">{ playback_controls(session, dispatch) }</div>
-            { story_timeline(session, watch, dispatch) }
-        </footer>
-    }
+    bar(session, HostButtons { extras: html! {}, last: buttons }, dispatch)
 }
 
 /// Copies a link that holds what was done.

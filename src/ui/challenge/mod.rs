@@ -22,11 +22,11 @@ pub fn watch_parts(session: &Session, dispatch: &Callback<Input>) -> Option<Watc
     };
     let watch = session.watch_view()?;
     Some(WatchParts {
-        heading: heading(session, &challenge_heading(&view, &watch), title_extras(session, &watch, dispatch), dispatch),
+        heading: heading(session, &challenge_heading(&view, &watch), title_extras(&watch, dispatch), dispatch),
         beside: Some(status::status(&view)),
-        overlay: html! {},
-        footer: foot::footer(session, &view, &watch, dispatch),
+        footer: foot::footer(session, &view, dispatch),
         announcement: announcement(&view, &watch.sentence),
+        ..WatchParts::default()
     })
 }
 

@@ -15,10 +15,11 @@ use crate::ui::browser::browser;
 use crate::ui::canvas::animation::AnimationLoop;
 use crate::ui::canvas::colours::CanvasColours;
 use crate::ui::canvas::surface::Surface;
+use crate::ui::run_page::footer::moves::{fault_button, request_button};
+use crate::ui::run_page::footer::playback::play_button;
 use crate::ui::run_page::heading::with_names;
 use crate::ui::run_page::picture::sheet::NARROW_WINDOW_QUERY;
 use crate::ui::run_page::picture::state::hidden_table;
-use crate::ui::run_page::playground::{fault_button, play_button, request_button};
 use crate::ui::widgets::buttons::on_follow_send;
 
 #[derive(PartialEq, Properties)]
@@ -79,7 +80,7 @@ impl Component for Cluster {
             Message::Repaint => self.surface.iter_mut().for_each(Surface::invalidate),
             Message::OpenPlayground => ctx.props().dispatch.emit(match self.demo.is_taken_over {
                 true => open_message(self.demo.player.fragment()),
-                false => PlayMessage::Open(Some(ALGORITHM.to_owned())).into(),
+                false => PlayMessage::OpenStory(Some(ALGORITHM.to_owned()), 0).into(),
             }),
         }
         true
@@ -112,7 +113,7 @@ impl Component for Cluster {
             <section class="cluster" data-theme="dark" aria-label="A live Raft cluster">
                 <div class="cluster-head">
                     <p aria-live={politeness} aria-atomic="true">{ with_names(player, &self.demo.headline()) }</p>
-                    { play_button(player, act) }
+                    { play_button(player.playback.playing, false, act) }
                 </div>
                 <canvas ref={self.canvas.clone()} role="img" aria-label="The servers and their messages" onclick={open.clone()} />
                 <div class="cluster-foot">

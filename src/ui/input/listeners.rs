@@ -7,18 +7,16 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 use super::pinch::zoom_listeners;
-use crate::player::PlayerInput;
-use crate::player::message::{PlaybackMessage, QuestionMessage, RunMessage};
+use crate::player::message::RunMessage;
 use crate::run_formats::MAX_RECORD_BYTES;
 use crate::session::{Input, ReadMessage};
 use crate::ui::app::{App, AppMessage, SharedSession};
 use crate::ui::browser::browser;
 use crate::ui::browser::browser::{listen, listen_in_phase};
 use crate::ui::canvas::animation::AnimationLoop;
-use crate::ui::canvas::motion::is_playing_to_question;
 use crate::ui::canvas::{colours, export};
+use crate::ui::run_page::frame::{self, Frames};
 use crate::ui::run_page::picture::sheet::PictureCanvas;
-use crate::ui::run_page::playground::LiveFrames;
 use crate::ui::tools;
 
 /// The code of a key that an input method has taken. Safari gives it to the `Enter` that ends a composition.
@@ -32,16 +30,6 @@ pub type Listener = EventListener;
 pub fn add_listeners(link: &Scope<App>, session: &SharedSession) -> Vec<Listener> {
     let mut listeners = Vec::new();
     if let Some(document) = browser::document() {
-        // Whoever clicks or types has begun to explore, so no experiment starts by itself after that.
-        for name in ["pointerdown", "keydown"] {
-            let link = link.clone();
-            let session = session.clone();
-            listeners.push(listen_in_phase(EventListenerPhase::Capture, &document, name, move |_| {
-                if session.try_borrow_mut().is_ok_and(|mut session| session.cancel_countdown()) {
-                    link.send_message(AppMessage::ClockRan);
-                }
-            }));
-        }
         let key_link = link.clone();
         listeners.push(listen(&document, "keydown", move |event| {
             key_link.send_message(AppMessage::Key(event.unchecked_into()));
@@ -119,33 +107,23 @@ impl App {
     pub(in crate::ui) fn start_animation(&mut self, ctx: &Context<Self>) {
         let (picture, session) = (self.picture.clone(), self.session.clone());
         let dispatch = ctx.link().callback(AppMessage::Session);
-        let (clock_ran, mut frames) = (ctx.link().callback(|()| AppMessage::ClockRan), LiveFrames::default());
+        let (clock_ran, mut frames) = (ctx.link().callback(|()| AppMessage::ClockRan), Frames::default());
         self.animation = Some(AnimationLoop::new(move |elapsed_ms| {
-            if let Some(watching) = tools::watching().filter(|_| session.borrow().is_live())
-                && let Some(picture) = picture.borrow_mut().as_mut()
-            {
-                (watching.advance_playground)(&mut frames, &mut session.borrow_mut(), picture.pointed_at(), elapsed_ms);
-                if frames.needs_paint {
-                    picture.paint(&session.borrow());
-                }
-                if let Some(message) = frames.due.take() {
-                    dispatch.emit(Input::Player(PlayerInput::Play(message)));
-                } else if frames.needs_render {
-                    clock_ran.emit(());
-                }
-                return frames.needs_frame;
+            let mut painter = picture.borrow_mut();
+            let Some(canvas) = painter.as_mut() else { return false };
+            frame::advance(&mut frames, &mut session.borrow_mut(), canvas.pointed_at(), elapsed_ms);
+            let is_live = session.borrow().is_live();
+            let is_animating = !is_live && canvas.tick(&session.borrow(), elapsed_ms);
+            if is_live && frames.needs_paint {
+                canvas.paint(&session.borrow());
             }
-            let session = session.borrow();
-            let tick = picture.borrow_mut().as_mut().map(|picture| picture.tick(&session, elapsed_ms));
-            let skips_to_question = browser::prefers_reduced_motion() && is_playing_to_question(&session);
-            drop(session);
-            let (events_due, needs_frame) = tick.unwrap_or_default();
-            if skips_to_question {
-                dispatch.emit(QuestionMessage::Arrive.into());
-            } else if events_due > 0 {
-                dispatch.emit(PlaybackMessage::Tick(events_due).into());
+            drop(painter);
+            if let Some(message) = frames.due.take() {
+                dispatch.emit(Input::Player(message));
+            } else if frames.needs_render {
+                clock_ran.emit(());
             }
-            needs_frame
+            frames.needs_frame || is_animating
         }));
         // Text is measured for the page's own fonts; paint once more when they have arrived.
         let link = ctx.link().clone();

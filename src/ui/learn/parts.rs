@@ -1,4 +1,4 @@
-//! A lesson on the run page: its exercise goes beside the heading, and its progress takes the place of the timeline.
+//! A lesson on the run page: its exercise goes beside the heading, and its progress and its buttons go into the bar.
 
 use yew::prelude::*;
 
@@ -8,7 +8,8 @@ use crate::session::combined::heading::exercise_heading;
 use crate::session::lesson::acts::move_name;
 use crate::session::{BeatView, ExerciseView, Input, LessonMessage, Session};
 use crate::ui::problem::{problem_buttons, task_notes};
-use crate::ui::run_page::footer::question::{hint, playback_controls, question_buttons};
+use crate::ui::run_page::footer::question::question_buttons;
+use crate::ui::run_page::footer::{HostButtons, bar};
 use crate::ui::run_page::heading::heading;
 use crate::ui::run_page::menus::moves::move_menu;
 use crate::ui::run_page::{self, WatchParts};
@@ -34,9 +35,9 @@ pub fn lesson_parts(session: &Session, dispatch: &Callback<Input>) -> Option<Wat
     Some(WatchParts {
         heading: heading(session, &text, html! {}, dispatch),
         beside,
-        overlay: html! {},
         footer,
         announcement: if is_stepping { session.feedback.spoken.clone() } else { text.spoken() },
+        ..WatchParts::default()
     })
 }
 
@@ -65,30 +66,34 @@ fn footer(session: &Session, beat: &BeatView, dispatch: &Callback<Input>) -> Htm
     let question = shown.question_view();
     let problem = session.workspace.learning.problem_view();
     let is_done = matches!(beat.phase, Phase::Running | Phase::Told);
-    html! {
-        <footer class="foot lesson-bar">
-            <section aria-label={format!("Lesson: {}", beat.title)}>
-                <div class="foot-next">
-                    if let Some(question) = &question { { question_buttons(shown, question, dispatch) } }
-                    if problem.is_none() { { hint_button(beat, "wide", dispatch) } }
-                    if let (ExerciseView::Act { groups, .. }, Phase::Open) = (&beat.exercise, beat.phase) {
-                        { move_menu(groups, move_name, dispatch) }
-                    }
-                    if let Some(problem) = &problem {
-                        { problem_buttons(problem, beat, dispatch) }
-                    } else {
-                        { next_button(beat, if is_done { "wide primary onward" } else { "wide" }, dispatch) }
-                    }
-                </div>
-                <div class="foot-time">{ playback_controls(shown, question.as_ref(), dispatch) }</div>
-                if problem.is_some_and(|problem| problem.is_practice) {
+    let extras = html! {
+        <>
+            if let Some(question) = &question { { question_buttons(shown, question, dispatch) } }
+            // The presenter's remote leads through the lesson's part.
+            if session.view.presenting.is_none() {
+                if problem.as_ref().is_some_and(|problem| problem.is_practice) {
                     <button type="button" class="wide" onclick={on_click_send(dispatch, LessonMessage::Again)}>{ "Try again" }</button>
                 } else {
                     { lesson_menu(beat, dispatch) }
                 }
-                <p class="foot-hint">{ hint(shown, question.as_ref()) }</p>
-            </section>
-        </footer>
+            }
+        </>
+    };
+    let last = html! {
+        <>
+            if problem.is_none() { { hint_button(beat, "wide", dispatch) } }
+            if let (ExerciseView::Act { groups, .. }, Phase::Open) = (&beat.exercise, beat.phase) {
+                { move_menu(groups, move_name, dispatch) }
+            }
+            if let Some(problem) = &problem {
+                { problem_buttons(problem, beat, dispatch) }
+            } else {
+                { next_button(beat, if is_done { "wide primary onward" } else { "wide" }, dispatch) }
+            }
+        </>
+    };
+    html! {
+        <section class="lesson-bar" aria-label={format!("Lesson: {}", beat.title)}>{ bar(session, HostButtons { extras, last }, dispatch) }</section>
     }
 }
 

@@ -1,4 +1,4 @@
-//! The Scenarios and Code tabs of an algorithm's hub.
+//! The list of an algorithm's stories, and its Code tab.
 
 use crate::catalog::listing::listed_program;
 use crate::player::PlayerInput;
@@ -57,7 +57,7 @@ fn scenarios(session: &Session, id: &str, all: &[BuiltinScenario], dispatch: &Ca
             <li class="with-preview">
                 <orrery-preview class="thumbnail-frame" of={format!("{id}/scenarios#{}", scenario.id)} />
                 <a href={format!("?algorithm={id}&scenario={}", scenario.id)} aria-current={(Some(scenario.id) == open).then_some("true")}
-                    onclick={on_follow_send(dispatch, load(id, Some(scenario.id)))}>{ scenario.title }</a>
+                    onclick={on_follow_send(dispatch, RunMessage::Play { algorithm: id.to_owned(), scenario: scenario.id.to_owned() })}>{ scenario.title }</a>
                 <span class="row-fact">{ fact.unwrap_or_default().to_owned() }</span>
                 <p class="row-more">{ story(id, scenario.id).map_or(scenario.headline, |story| story.question) }</p>
             </li>

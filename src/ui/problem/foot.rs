@@ -10,7 +10,7 @@ use crate::scene::draw::glyph::GlyphKind;
 use crate::session::lesson::problem::{ProblemView, Walk};
 use crate::session::{BeatView, Input, LessonMessage, ProblemMessage, Session};
 use crate::ui::learn::{lesson_menu, next_button};
-use crate::ui::run_page::footer::question::step_controls;
+use crate::ui::run_page::footer::playback::step_controls;
 use crate::ui::widgets::buttons::on_click_send;
 use crate::ui::widgets::icon::icon;
 

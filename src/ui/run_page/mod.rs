@@ -5,6 +5,7 @@
 pub mod drawer;
 pub mod fit;
 pub mod footer;
+pub mod frame;
 pub mod heading;
 pub mod loading;
 pub mod menus;
@@ -46,7 +47,9 @@ pub const DRAWER_ID: &str = "drawer";
 #[derive(Default)]
 pub struct WatchParts {
     pub heading: Html,
-    /// What goes beside the heading, such as the answers or the parameters.
+    /// The faults that are active, at the end of the heading's upper line.
+    pub chips: Html,
+    /// What goes beside the heading, such as the answers.
     pub beside: Option<Html>,
     /// Elements that lie over the picture.
     pub overlay: Html,
@@ -78,8 +81,8 @@ pub fn page(app: &App, link: &Scope<App>, dispatch: &Callback<Input>) -> (Html, 
     );
     let state = spoken_state(session);
     let announcement = match parts.announcement {
-        // A playground's headline stays long enough to be read aloud.
-        text if session.is_live() && shown.playback.playing => text,
+        // The headline of a key step stays long enough to be read aloud.
+        text if shown.playback.playing && (session.is_live() || session.playback.holds.left > 0) => text,
         // No one could follow a sentence for each step that goes by.
         _ if shown.playback.playing => String::new(),
         text if text.is_empty() => text,
@@ -91,6 +94,7 @@ pub fn page(app: &App, link: &Scope<App>, dispatch: &Callback<Input>) -> (Html, 
         <>
             <main class="question">
                 { parts.heading }
+                { parts.chips }
                 if let Some(beside) = parts.beside { <div id={fit::BESIDE_ID} class="beside">{ beside }</div> }
                 <div id={sheet::SHEET_ID} class="sheet">
                     if let Some(tools) = tools {
@@ -132,7 +136,8 @@ pub fn page(app: &App, link: &Scope<App>, dispatch: &Callback<Input>) -> (Html, 
 pub fn question_parts(session: &Session, dispatch: &Callback<Input>) -> WatchParts {
     let shown = session.visible();
     let question = shown.question_view();
-    let footer = footer::question::footer(shown, question.as_ref(), dispatch);
+    let buttons = question.as_ref().map(|question| footer::question::host_buttons(shown, question, dispatch));
+    let footer = footer::bar(session, buttons.unwrap_or_default(), dispatch);
     let Some(question) = question else {
         // The tools that show a run without a question haven't loaded yet.
         let text = Heading { headline: shown.run.title.clone(), ..Heading::default() };
@@ -143,9 +148,9 @@ pub fn question_parts(session: &Session, dispatch: &Callback<Input>) -> WatchPar
     WatchParts {
         heading: heading(shown, &text, html! {}, dispatch),
         beside: Some(answers::answer_list(shown, &question, dispatch)),
-        overlay: html! {},
         footer,
         announcement: if is_news { text.spoken() } else { session.feedback.spoken.clone() },
+        ..WatchParts::default()
     }
 }
 

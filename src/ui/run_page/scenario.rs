@@ -3,8 +3,9 @@
 use yew::prelude::*;
 
 use super::WatchParts;
-use super::footer::scenario::footer;
-use super::heading::parameters::parameters;
+use super::footer::bar;
+use super::footer::stories::story_buttons;
+use super::overlay::chips::chip_bar;
 use super::overlay::overlay;
 use crate::player::message::BranchMessage;
 use crate::player::run_page::heading::lines::Heading;
@@ -22,21 +23,17 @@ pub fn watch_parts(session: &Session, dispatch: &Callback<Input>) -> Option<Watc
 pub fn run_parts(session: &Session, view: &WatchView, dispatch: &Callback<Input>) -> WatchParts {
     let text = Heading::of_run(session, view);
     WatchParts {
-        heading: hub::run_heading(session, &text, title_extras(session, view, dispatch), dispatch),
-        beside: parameters(session, dispatch),
+        heading: hub::run_heading(session, &text, title_extras(view, dispatch), dispatch),
+        chips: chip_bar(session, dispatch),
+        beside: None,
         overlay: overlay(session, view, dispatch),
-        footer: footer(session, view, dispatch),
+        footer: bar(session, story_buttons(session, dispatch), dispatch),
         announcement: if session.speaks_aside { session.feedback.spoken.clone() } else { text.spoken() },
     }
 }
 
-/// The end of the title line: the step for an audience, who sees no timeline, and otherwise the way back from a change.
-pub fn title_extras(session: &Session, view: &WatchView, dispatch: &Callback<Input>) -> Html {
-    if session.view.presenting.is_some() {
-        let event = session.visible().playback.event;
-        let last = view.milestones.last().map_or(event, |stop| stop.event).max(event);
-        return html! { <span class="step-count">{ format!("Step {event} of {last}") }</span> };
-    }
+/// The end of the title line, which is the way back from a change.
+pub fn title_extras(view: &WatchView, dispatch: &Callback<Input>) -> Html {
     let Some(original) = &view.original else { return html! {} };
     let onclick = on_click_send(dispatch, BranchMessage::Switch(original.branch));
     html! { <button type="button" class="card-link as-it-was" {onclick}>{ original.label.clone() }</button> }

@@ -1,4 +1,4 @@
-//! A number with its unit, which can be typed or set with a slider.
+//! A number with its unit, which can be typed, set with a slider, or changed by one stop of that slider.
 
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -68,13 +68,27 @@ impl Component for NumberField {
         let onblur = link.callback(|_| Edit::Discard);
         let slider = self.slider_stops(quantity).map(|(stops, position)| {
             let last = stops.len() - 1;
+            // A disabled button would lose the focus when it reaches the end of the range.
+            let stepper = |sign: &'static str, verb: &str, index: Option<usize>| {
+                let value = index.and_then(|index| stops.get(index)).map(i64::to_string);
+                let onclick = value.map(|value| link.callback(move |_| Edit::Apply(value.clone())));
+                html! {
+                    <button type="button" aria-label={format!("{verb} {name}")} aria-disabled={onclick.is_none().then_some("true")} {onclick}>{ sign }</button>
+                }
+            };
+            let decrease = stepper("−", "Decrease", position.checked_sub(1));
+            let increase = stepper("+", "Increase", Some(position + 1));
             let value_at = move |event: &Event| stops[browser::field_number(event).unwrap_or(position).min(last)].to_string();
             let dragged_to = value_at.clone();
             html! {
-                <input ref={self.slider.clone()} class="slider" type="range" max={last.to_string()} value={position.to_string()}
-                    aria-label={name.clone()} aria-valuetext={format!("{text} {unit}")} onblur={onblur.clone()}
-                    oninput={link.callback(move |event: InputEvent| Edit::Draft(dragged_to(&event)))}
-                    onchange={link.callback(move |event: Event| Edit::Apply(value_at(&event)))} />
+                <div class="stepper">
+                    { decrease }
+                    <input ref={self.slider.clone()} class="slider" type="range" max={last.to_string()} value={position.to_string()}
+                        aria-label={name.clone()} aria-valuetext={format!("{text} {unit}")} onblur={onblur.clone()}
+                        oninput={link.callback(move |event: InputEvent| Edit::Draft(dragged_to(&event)))}
+                        onchange={link.callback(move |event: Event| Edit::Apply(value_at(&event)))} />
+                    { increase }
+                </div>
             }
         });
         html! {

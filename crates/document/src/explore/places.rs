@@ -16,7 +16,6 @@ pub fn hub_tabs(algorithm_id: &str) -> Vec<(&'static str, String)> {
     vec![
         ("Guide", format!("guides/{algorithm_id}/")),
         ("Playground", page("playground")),
-        ("Scenarios", page("scenarios")),
         ("Practice", page("practice")),
         ("Code", page("code")),
     ]

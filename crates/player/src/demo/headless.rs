@@ -13,6 +13,7 @@ use crate::player::run_page::picture::outline::outline;
 use crate::player::run_page::picture::spoken_state::spoken_state;
 use crate::player::run_page::playground::buttons::button;
 use crate::player::run_page::playground::headline;
+use crate::player::run_page::playground::pace::SPEEDS;
 use crate::player::run_page::playground::scrubber::scrubber;
 
 const FRAME_MICROS: u64 = SECOND / 60;
@@ -24,11 +25,11 @@ pub struct HeadlessPlayground {
 }
 
 impl HeadlessPlayground {
-    /// Opens an algorithm's playground at its top speed.
+    /// Opens an algorithm's playground in real time.
     pub fn open(algorithm: &str) -> HeadlessPlayground {
         let mut player = Player::blank();
         player.handle(PlayerInput::Play(PlayMessage::Open(Some(algorithm.to_owned()))));
-        player.handle(PlayerInput::Play(PlayMessage::SetSpeed(u64::MAX)));
+        player.handle(PlaybackMessage::SetSpeed(SPEEDS.len() - 1));
         HeadlessPlayground { player }
     }
 
@@ -53,10 +54,8 @@ impl HeadlessPlayground {
         self.player.handle(PlayerInput::Play(PlayMessage::Press(PlayButton::CrashOrRestart)));
     }
 
-    /// Plays one frame, without waiting for a headline to be read.
     pub fn play_frame(&mut self) {
         self.player.playback.playing = true;
-        self.player.live.iter_mut().for_each(|live| (live.holds.left, live.holds.ramp) = (0, 0));
         self.player.run_clock(FRAME_MICROS);
         self.render();
     }

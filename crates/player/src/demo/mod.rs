@@ -109,7 +109,7 @@ impl Demo {
     }
 
     fn running_time(&self) -> u64 {
-        self.player.live.as_ref().map_or(0, |live| live.holds.running_time)
+        self.player.playback.holds.running_time
     }
 
     fn has_leader(&self) -> bool {

@@ -18,7 +18,7 @@ fn headlines(demo: &mut Demo, seconds: u64) -> Vec<String> {
 #[test]
 fn it_crashes_leader_after_leader_without_blaming_the_visitor() {
     let mut demo = Demo::open();
-    let told = headlines(&mut demo, 120);
+    let told = headlines(&mut demo, 200);
     let count = |word: &str| told.iter().filter(|headline| headline.to_lowercase().contains(word)).count();
     assert!(count("crashes") >= 3 && count("restarts") >= 2 && count("commits") >= 3, "{told:#?}");
     assert_eq!(count("you"), 0, "{told:#?}");

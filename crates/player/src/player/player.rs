@@ -8,6 +8,7 @@ use crate::player::run::policy::Guidance;
 use crate::player::run_page::heading::narration::{WatchView, build_watch_view};
 use crate::player::shown::{Shown, View};
 use crate::player::state::lens::LensView;
+use crate::player::state::live::{Holds, Live};
 use crate::question::QuestionRef;
 use crate::scene::run_view::options::Picture;
 use crate::sim::Plan;
@@ -156,8 +157,10 @@ impl Player {
         (next.view.picture.from, next.view.picture.to) = (None, None);
         next.playback.jumps = self.playback.jumps + 1;
         next.run.opened = self.run.opened;
-        if let Some(live) = &self.live {
-            next.live = Some(live.carried_over_to(next.live.take().unwrap_or_default()));
+        if self.live.is_some() {
+            let Live { position, experiment, .. } = next.live.take().unwrap_or_default();
+            next.live = Some(Live { position, experiment, ..Live::default() });
+            next.playback.holds = Holds::default();
         }
         (next.run.opening, next.run.left) = (self.run.opening.take(), std::mem::take(&mut self.run.left));
         (next.guide, next.waiting) = (self.guide, std::mem::take(&mut self.waiting));

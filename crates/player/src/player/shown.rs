@@ -21,11 +21,13 @@ use crate::player::run::policy::{Guidance, Waiting};
 use crate::player::run::run::Run;
 use crate::player::run_page::drawer::charts::ChartCache;
 use crate::player::run_page::footer::ending::EndingCache;
+use crate::player::run_page::footer::stories::ListedStory;
 use crate::player::run_page::overlay::summary::ViewingHistory;
 use crate::player::run_page::panels::export::ExportOptions;
 use crate::player::run_page::picture::measures::LiveMeasures;
 use crate::player::run_page::picture::outline::OutlineCache;
 use crate::player::run_page::picture::zoom::DiagramState;
+use crate::player::run_page::story::StoryCache;
 use crate::player::state::lens::Lens;
 use crate::player::state::live::Live;
 use crate::player::state::looks::ViewOptions;
@@ -77,8 +79,12 @@ pub struct Shown {
 pub struct View {
     /// Contents and style of the pictures.
     pub looks: ViewOptions,
-    /// Index in [`SPEEDS`](crate::player::run::playback::SPEEDS).
+    /// Index in [`SPEEDS`](crate::player::run_page::playground::pace::SPEEDS).
     pub speed: usize,
+    /// Whether *Skip routine* is on.
+    pub skips_routine: bool,
+    /// Whether the user prefers reduced motion, so that nothing plays unless they click *Play*.
+    pub reduces_motion: bool,
     pub panel: Panel,
     /// Options of the exported picture.
     pub picture: ExportOptions,
@@ -105,6 +111,8 @@ impl Default for View {
         View {
             looks: ViewOptions::default(),
             speed: DEFAULT_SPEED_INDEX,
+            skips_routine: false,
+            reduces_motion: false,
             panel: Panel::default(),
             picture: ExportOptions::default(),
             exports_tools_view: false,
@@ -151,8 +159,11 @@ pub struct Caches {
     /// Whether that chart needs another frame to catch up with the run.
     pub is_chart_behind: Cell<bool>,
     pub playground_section: Cache<(), PlaygroundSection>,
-    /// The label and the question of each experiment.
-    pub experiment_menu: Cache<(), Vec<(String, String)>>,
+    /// The stories of the shown algorithm or program.
+    pub story_list: Cache<(), Vec<ListedStory>>,
+    pub(crate) story: StoryCache,
+    /// The simulated time that the clock spends between two key steps, keyed by the branch and their events.
+    pub(crate) stretch: Cache<(usize, u32, u32), u64>,
     /// The scenario after the one with this id.
     pub next_scenario: Cache<&'static str, Option<BuiltinScenario>>,
     /// Comparison of two branches.

@@ -163,6 +163,13 @@ fn dispatch_input(player: &mut Player, input: PlayerInput) {
 fn update_run(player: &mut Player, message: RunMessage) {
     match message {
         RunMessage::Load { algorithm, scenario } => player.load_scenario(&algorithm, scenario.as_deref()),
+        RunMessage::Play { algorithm, scenario } => {
+            let opened = player.run.opened;
+            player.load_scenario(&algorithm, Some(&scenario));
+            if player.run.opened != opened {
+                player.replay();
+            }
+        }
         RunMessage::Configure(setting) => player.configure(setting),
         RunMessage::CurrentRules => player.use_current_rules(),
         RunMessage::Open(text) => open_document_text(player, &text),

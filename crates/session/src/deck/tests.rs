@@ -109,8 +109,8 @@ fn an_experiment_goes_from_its_question_to_its_ending() {
     let slide = draw(&own(&format!("#experiment=raft/{id}")));
     assert_eq!(slide.remark, None);
     assert!(slide.pages.len() > 2);
-    assert!(slide.pages.iter().all(|page| !words(page).contains("Experiment 1 of")));
-    assert_eq!(slide.pages[0].headline, section.question);
+    assert!(words(&slide.pages[0]).contains(&section.question));
+    assert!(scenario.situation.starts_with(&slide.pages[0].headline));
     assert_eq!(slide.pages[slide.pages.len() - 1].headline, scenario.ending);
 }
 

@@ -36,16 +36,19 @@ pub fn panel(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let common = groups.iter_mut().flat_map(|group| group.fields.extract_if(.., is_common));
     let network: Vec<FieldView> = [network_preset_field(shown)].into_iter().chain(common).collect();
     let off_count = more_rules.iter().filter(|(rule, _)| shown.has_variant(rule.id)).count();
+    let note = shown.recording().algorithm().settings_note(shown.recording().plan());
     let more =
         html! { <>{ "More rules and options" }if off_count > 0 { <small>{ format!("{off_count} off") }</small> }</> };
     html! {
         <>
+            <div class="fields is-brief">{ for process_count(shown).iter().map(control) }</div>
             if !rules.is_empty() {
                 <h3>{ "Rules" }<small>{ "turn one off to see why it exists" }</small></h3>
                 <div class="fields is-brief">{ rule_switches(shown, &rules, dispatch) }</div>
             }
             <h3>{ "Parameters" }<small>{ "changing one restarts the run" }</small></h3>
-            <div class="fields is-brief">{ for process_count(shown).iter().chain(&parameters).map(control) }</div>
+            <div class="fields is-brief">{ for parameters.iter().map(control) }</div>
+            if let Some(note) = note { <p class="consequence" role="status">{ note }</p> }
             <div class="is-brief">{ fields::fields(&network, dispatch) }</div>
             { unmet_assumptions(shown) }
             <div class="tool-rows">
@@ -89,7 +92,7 @@ fn example_button(&(algorithm, rule, open): &(&str, &str, Option<&str>), dispatc
     let mut scenarios = catalog::find(algorithm).into_iter().flat_map(|entry| (entry.scenarios)());
     let example = scenarios.find(|scenario| scenario.plan.variants.iter().eq([rule]));
     let Some(example) = example.filter(|scenario| Some(scenario.id) != open) else { return html! {} };
-    let load = RunMessage::Load { algorithm: algorithm.to_owned(), scenario: Some(example.id.to_owned()) };
+    let load = RunMessage::Play { algorithm: algorithm.to_owned(), scenario: example.id.to_owned() };
     html! { <button type="button" title={example.title} onclick={on_click_send(dispatch, load)}>{ "Show me" }</button> }
 }
 

@@ -1,9 +1,10 @@
-//! The footer of a question: the playback controls, a hint on what to do, and the buttons that follow the answer.
+//! What a question adds to the bar: a hint on what to do, and the buttons that follow the answer.
 
 use yew::prelude::*;
 
+use super::HostButtons;
 use crate::player::Shown;
-use crate::player::message::{LensMessage, PanelMessage, PlaybackMessage, QuestionMessage};
+use crate::player::message::{LensMessage, PanelMessage, QuestionMessage};
 use crate::player::questions::view::{AnswerView, QuestionView};
 use crate::player::state::question::Phase;
 use crate::scene::draw::glyph::GlyphKind;
@@ -11,7 +12,7 @@ use crate::session::Input;
 use crate::ui::run_page::heading::answers::is_before_question;
 use crate::ui::run_page::heading::with_names;
 use crate::ui::widgets::buttons::on_click_send;
-use crate::ui::widgets::icon::{icon, sized_icon};
+use crate::ui::widgets::icon::icon;
 use crate::ui::widgets::menu;
 
 /// Id of the button that leads to the next question.
@@ -20,30 +21,24 @@ pub const NEXT_BUTTON_ID: &str = "next-question";
 /// Id of the button that changes the run so that its question has another answer.
 pub const TURN_BUTTON_ID: &str = "turn";
 
-pub fn footer(shown: &Shown, question: Option<&QuestionView>, dispatch: &Callback<Input>) -> Html {
-    let next = question.and_then(|question| match question.phase {
+pub fn host_buttons(shown: &Shown, question: &QuestionView, dispatch: &Callback<Input>) -> HostButtons {
+    let next = match question.phase {
         Phase::Told if question.has_next => Some(("Next question", QuestionMessage::Next)),
         _ => question.is_last.then_some(("Show summary", QuestionMessage::ShowSummary)),
-    });
-    html! {
-        <footer class="foot">
-            // In the order of the Tab key this follows the answers.
-            <div class="foot-next">
-                if let Some(question) = question { { question_buttons(shown, question, dispatch) } }
-                if let Some((label, message)) = next {
-                    <button type="button" id={NEXT_BUTTON_ID} class="wide primary onward" onclick={on_click_send(dispatch, message)}>{ label }</button>
-                }
-            </div>
-            <div class="foot-time">{ playback_controls(shown, question, dispatch) }</div>
-            <p class="foot-hint">{ hint(shown, question) }</p>
-        </footer>
-    }
+    };
+    let last = html! {
+        if let Some((label, message)) = next {
+            <button type="button" id={NEXT_BUTTON_ID} class="wide primary onward" onclick={on_click_send(dispatch, message)}>{ label }</button>
+        }
+    };
+    HostButtons { extras: question_buttons(shown, question, dispatch), last }
 }
 
 /// The buttons that help with a question before it is answered, and those that explore it afterward.
 pub fn question_buttons(shown: &Shown, question: &QuestionView, dispatch: &Callback<Input>) -> Html {
     html! {
         <>
+            if let Some(hint) = hint(shown, question) { <p class="foot-hint">{ hint }</p> }
             { lens_button(shown, question, dispatch) }
             { wrong_answer_reasons(shown, question) }
             // For a question about load, the evidence is in the charts.
@@ -60,51 +55,14 @@ pub fn question_buttons(shown: &Shown, question: &QuestionView, dispatch: &Callb
     }
 }
 
-/// A playback button that shows an icon instead of its label.
-pub fn playback_button(
-    dispatch: &Callback<Input>,
-    message: PlaybackMessage,
-    class: &'static str,
-    label: &'static str,
-    disabled: bool,
-    glyph: GlyphKind,
-) -> Html {
-    html! {
-        <button type="button" {class} {disabled} aria-label={label} title={label} onclick={on_click_send(dispatch, message)}>{ sized_icon(glyph, 18, "") }</button>
-    }
-}
-
-pub fn playback_controls(shown: &Shown, question: Option<&QuestionView>, dispatch: &Callback<Input>) -> Html {
-    // Playback stops at an open question.
-    let is_blocked =
-        question.is_some_and(|question| question.phase == Phase::Open && shown.playback.event >= question.stop);
-    step_controls(shown.playback.event == 0, shown.playback.playing, is_blocked, dispatch)
-}
-
-/// The four playback buttons, for anything that has steps.
-pub fn step_controls(is_at_start: bool, playing: bool, is_blocked: bool, dispatch: &Callback<Input>) -> Html {
-    let button =
-        |message, class, label, disabled, glyph| playback_button(dispatch, message, class, label, disabled, glyph);
-    let play = if playing { (GlyphKind::IconPause, "Pause") } else { (GlyphKind::IconPlay, "Play") };
-    html! {
-        <>
-            { button(PlaybackMessage::Start, "go only-wide", "Go to the start", is_at_start, GlyphKind::IconStart) }
-            { button(PlaybackMessage::Step(-1), "go", "Back one step", is_at_start, GlyphKind::IconPrev) }
-            { button(PlaybackMessage::TogglePlay, "go boxed", play.1, is_blocked, play.0) }
-            { button(PlaybackMessage::Step(1), "go", "Forward one step", is_blocked, GlyphKind::IconNext) }
-        </>
-    }
-}
-
 /// What the user can do now.
-pub fn hint(shown: &Shown, question: Option<&QuestionView>) -> &'static str {
-    match question {
-        Some(question) if is_before_question(shown, question) => "Step forward to return to the question.",
-        Some(question) if question.phase == Phase::Open && question.cut.is_some() => {
-            "Click a lane to move your cut, or choose an answer."
-        }
-        Some(question) if question.phase == Phase::Open => "Choose an answer to continue.",
-        _ => "",
+fn hint(shown: &Shown, question: &QuestionView) -> Option<&'static str> {
+    match question.phase {
+        _ if shown.view.presenting.is_some() => None,
+        _ if is_before_question(shown, question) => Some("Step forward to return to the question."),
+        Phase::Open if question.cut.is_some() => Some("Click a lane to move your cut, or choose an answer."),
+        Phase::Open => Some("Choose an answer to continue."),
+        _ => None,
     }
 }
 

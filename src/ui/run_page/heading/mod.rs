@@ -1,7 +1,6 @@
 //! The heading of the run page: the title line, the headline, and the second line.
 
 pub mod answers;
-pub mod parameters;
 pub mod terms;
 
 use std::ops::{Range, RangeInclusive};
@@ -13,6 +12,8 @@ use yew::prelude::*;
 use crate::player::Shown;
 use crate::player::message::{Panel, PanelMessage};
 use crate::player::run_page::heading::lines::Heading;
+use crate::player::run_page::heading::narration;
+use crate::player::run_page::playground::headline;
 use crate::scene::draw::theme::Hue;
 use crate::session::Input;
 use crate::ui::tools;
@@ -44,16 +45,13 @@ pub fn heading_under(title: Html, shown: &Shown, heading: &Heading, dispatch: &C
     let tools = tools::watching().filter(|_| shown.view.presenting.is_none());
     let terms = tools.map(|tools| (tools.glossary_terms)(shown, &heading.detail, dispatch)).unwrap_or_default();
 
-    // A playground marks the process that its sentence is about, and dims a headline that is no longer news.
+    // A playground marks the process that its sentence is about.
     let live = shown.live.as_ref().filter(|_| shown.is_live());
     let told_name = live.and_then(|live| Some(shown.names().of(live.told.as_ref()?.process?).to_string()));
-    let is_resting = live.is_some_and(|live| match &live.told {
-        Some(told) => told.is_past_remark(shown.playback.event),
-        None => live.countdown.is_none() && live.holds.left == 0,
-    });
+    let is_resting = if live.is_some() { headline::is_resting(shown) } else { narration::is_resting(shown) };
     let names = shown.bold_names();
 
-    // A sentence about a step shares the picture's colors. A playground's question isn't about one.
+    // A sentence about a step shares the picture's colors. A playground's opening isn't about one.
     let is_about_step = live.is_none_or(|live| live.told.is_some());
     let colors =
         tools::watching().filter(|_| is_about_step).map(|tools| (tools.colored_words)(shown)).unwrap_or_default();

@@ -1,17 +1,17 @@
-//! The row of chips over the picture. Each one names an active fault, and clicking it ends that fault.
+//! The row of chips in the heading. Each one names an active fault, and clicking it ends that fault.
 
 use yew::prelude::*;
 
-use crate::player::Shown;
-use crate::player::message::BranchMessage;
-use crate::player::run_page::overlay::chips::{Chip, ChipGroup, ChipKind, fitted};
-use crate::player::run_page::playground::experiment;
+use crate::player::Player;
+use crate::player::run_page::overlay::chips::{
+    Chip, ChipGroup, ChipKind, chips as fault_chips, fitted, setting_chips, verdict_chip, view_chips,
+};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::text::{Font, FontTable, FontWeight, TextMeasure};
 use crate::session::Input;
 use crate::ui::browser::browser;
 use crate::ui::widgets::buttons::on_click_send;
-use crate::ui::widgets::icon::{icon, sized_icon};
+use crate::ui::widgets::icon::sized_icon;
 use crate::ui::widgets::menu;
 
 pub const CHIPS_ID: &str = "chips";
@@ -21,23 +21,24 @@ const MAX_IN_ROW: usize = 3;
 /// What `static/watch.css` adds to a label: the padding, the border, and the gap to the next chip, and then each icon, px.
 const CHIP_MARGIN: f32 = 28.0;
 const ICON_WIDTH: f32 = 20.0;
-/// The row has the first of these that fits.
-const HINTS: [&str; 2] = ["Click a process, a link, or a message to break it.", "Click anything to break it."];
 
-/// The chips, and perhaps *Undo*. Until the user has acted in a playground, the row says how to do that, or it keeps
-/// the question of the experiment in view.
-pub fn chip_bar(shown: &Shown, chips: Vec<Chip>, has_undo: bool, dispatch: &Callback<Input>) -> Html {
-    let has_hint = shown.is_live() && !shown.is_changed();
-    let question = experiment::title_and_question(shown).map(|(_, question)| question);
-    html! { <ChipBar {chips} {has_undo} {has_hint} {question} dispatch={dispatch.clone()} /> }
+/// The view options that change the picture, a violation, the active faults, and the disabled rules.
+pub fn chip_bar(player: &Player, dispatch: &Callback<Input>) -> Html {
+    let mut chips = view_chips(player, player.calm_run().picture());
+    // One process can't know what is wrong elsewhere.
+    if player.lens.process.is_none() {
+        chips.extend(verdict_chip(player));
+        if player.recording().plan().recorded.is_none() {
+            chips.extend(fault_chips(player));
+        }
+    }
+    chips.extend(setting_chips(player.calm_run()));
+    html! { if !chips.is_empty() { <ChipBar {chips} dispatch={dispatch.clone()} /> } }
 }
 
 #[derive(Properties)]
 struct Props {
     chips: Vec<Chip>,
-    has_undo: bool,
-    has_hint: bool,
-    question: Option<String>,
     dispatch: Callback<Input>,
 }
 
@@ -73,7 +74,7 @@ impl Component for ChipBar {
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
         let link = ctx.link().clone();
-        // The row ends at the now line, whose place is only known once the page has painted the picture.
+        // Measuring after the page has painted its picture saves a layout.
         wasm_bindgen_futures::spawn_local(async move {
             if let Some(measured) = ChipBar::measure() {
                 link.send_message(measured);
@@ -93,19 +94,25 @@ impl ChipBar {
         })
     }
 
-    /// The width that is left after these groups, the menu of the folded chips, and *Undo*.
-    fn spare(self, groups: &[ChipGroup<'_>], has_folded: bool, has_undo: bool) -> f32 {
+    /// The width that is left after these groups and the menu of the folded chips.
+    fn spare(self, groups: &[ChipGroup<'_>], has_folded: bool) -> f32 {
         let font = Font::new(self.font_size).weight(FontWeight::Strong);
-        let chips = groups.iter().map(|(label, group)| (label.as_str(), if group.len() == 1 { 2.0 } else { 1.0 }));
-        let all = chips.chain(has_folded.then_some(("+00", 0.0))).chain(has_undo.then_some(("Undo", 1.0)));
-        self.width
-            - all.map(|(label, icons)| FontTable.width(label, font) + CHIP_MARGIN + icons * ICON_WIDTH).sum::<f32>()
+        let width = |label: &str, end: f32| FontTable.width(label, font) + CHIP_MARGIN + end;
+        let group_width = |(label, group): &ChipGroup<'_>| match group[..] {
+            [chip] if chip.kind == ChipKind::Broken => {
+                width(label, 1.5 * ICON_WIDTH + FontTable.width(&chip.remedy, font))
+            }
+            [_] => width(label, 2.0 * ICON_WIDTH),
+            _ => width(label, ICON_WIDTH),
+        };
+        let folded_width = if has_folded { width("+00", 0.0) } else { 0.0 };
+        self.width - folded_width - groups.iter().map(group_width).sum::<f32>()
     }
 }
 
-fn row(Props { chips, has_undo, has_hint, question, dispatch }: &Props, bar: ChipBar) -> Html {
+fn row(Props { chips, dispatch }: &Props, bar: ChipBar) -> Html {
     let class_of = |chip: &Chip| match chip.kind {
-        ChipKind::Broken | ChipKind::Rule => "fault-chip is-broken",
+        ChipKind::Broken | ChipKind::Rule | ChipKind::Verdict => "fault-chip is-broken",
         ChipKind::Degraded => "fault-chip is-degraded",
         ChipKind::Setting => "fault-chip",
     };
@@ -114,7 +121,12 @@ fn row(Props { chips, has_undo, has_hint, question, dispatch }: &Props, bar: Chi
         let name = format!("{}. {}", chip.label, chip.remedy);
         html! {
             <button type="button" {class} aria-label={name.clone()} title={name} onclick={on_click_send(dispatch, chip.message.clone())}>
-                { sized_icon(chip.icon, 14, "") }<span>{ chip.label.clone() }</span>{ sized_icon(GlyphKind::IconClose, 12, "") }
+                { sized_icon(chip.icon, 14, "") }<span>{ chip.label.clone() }</span>
+                { match chip.kind {
+                    ChipKind::Broken => html! { <u>{ chip.remedy.clone() }</u> },
+                    ChipKind::Verdict => sized_icon(GlyphKind::IconHelp, 12, ""),
+                    _ => sized_icon(GlyphKind::IconClose, 12, ""),
+                } }
             </button>
         }
     };
@@ -130,20 +142,13 @@ fn row(Props { chips, has_undo, has_hint, question, dispatch }: &Props, bar: Chi
         let summary = html! { <summary class={class_of(first)}>{ sized_icon(first.icon, 14, "") }<span>{ label.clone() }</span></summary> };
         if group.len() == 1 { chip(first) } else { menu(summary, group) }
     };
-    let (groups, folded) = fitted(chips, &|groups, has_folded| {
-        groups.len() <= MAX_IN_ROW && bar.spare(groups, has_folded, *has_undo) >= 0.0
-    });
-    let (count, spare) = (folded.len(), bar.spare(&groups, !folded.is_empty(), *has_undo));
-    let mut hints = question.as_deref().into_iter().chain(HINTS);
-    let hint = hints.find(|hint| *has_hint && FontTable.width(hint, Font::new(bar.font_size)) <= spare);
+    let (groups, folded) =
+        fitted(chips, &|groups, has_folded| groups.len() <= MAX_IN_ROW && bar.spare(groups, has_folded) >= 0.0);
+    let count = folded.len();
     html! {
         <div id={CHIPS_ID} class="fault-chips" role="group" aria-label="Active faults">
             { for groups.iter().map(group) }
             if count > 0 { { menu(html! { <summary class="fault-chip" aria-label={format!("{count} more")}>{ format!("+{count}") }</summary> }, &folded) } }
-            if *has_undo {
-                <button type="button" class="fault-chip" onclick={on_click_send(dispatch, BranchMessage::Undo)}>{ icon(GlyphKind::IconBack) }{ "Undo" }</button>
-            }
-            if let Some(hint) = hint { <p>{ hint.to_owned() }</p> }
         </div>
     }
 }

@@ -16,6 +16,7 @@ use crate::player::run_page::panels::export::ExportViews;
 use crate::player::run_page::picture::export::step_timing;
 use crate::player::run_page::picture::figure::NETWORK_SHARE;
 use crate::player::run_page::picture::outline::outline;
+use crate::player::run_page::playground::clock::micros_to_next_event;
 use crate::scene::draw::hit::{Hit, HitShape, HitTarget, MIN_HIT_SIZE, MIN_TOUCH_HIT_SIZE};
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::theme::{Theme, Tone};
@@ -118,17 +119,20 @@ impl PictureCanvas {
     pub fn follow(&mut self, full_session: &Session) {
         (self.needs_fitting, self.just_painted) = (true, None);
         // A playground moves by its own clock.
-        self.motion.follow(full_session.calm_run(), full_session.pace(), self.reduces_motion || full_session.is_live());
+        let is_animated = !self.reduces_motion && !full_session.is_live();
+        self.motion.follow(full_session.calm_run(), || micros_to_next_event(full_session), is_animated);
     }
 
-    /// Draws a frame. Returns the number of events by which playback must advance, and whether another frame is needed.
-    pub fn tick(&mut self, full_session: &Session, elapsed_ms: f64) -> (u32, bool) {
-        let is_still = !full_session.playback.playing && !self.motion.is_animating();
-        let events_due = self.motion.advance(full_session, full_session.pace(), elapsed_ms as f32);
-        if self.just_painted.take() != Some(self.pointed_at()) || !is_still {
+    /// Draws a frame of a picture that moves step by step. Returns whether it needs another one.
+    pub fn tick(&mut self, full_session: &Session, elapsed_ms: f64) -> bool {
+        let was_animating = self.motion.is_animating();
+        self.motion.advance(elapsed_ms as f32);
+        if was_animating || self.just_painted != Some(self.pointed_at()) {
             self.paint(full_session);
         }
-        (events_due, full_session.playback.playing || self.motion.is_animating())
+        // While the run plays, frames keep coming although nothing changes between two steps.
+        self.just_painted = full_session.playback.playing.then(|| self.pointed_at());
+        self.motion.is_animating()
     }
 
     /// Paints right after a render, so that the buttons over the picture are in place before the next frame.

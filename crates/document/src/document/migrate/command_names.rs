@@ -140,8 +140,8 @@ pub const FORMER_NAMES: &[(&str, &str)] = &[
         "Deliver the message, or run the first event under “Choose what happens next”",
         "Deliver the message, or run the first event under “Next up”",
     ),
-    ("Next key event", "Next interesting event"),
-    ("Previous key event", "Previous interesting event"),
+    ("Next key step", "Next interesting event"),
+    ("Previous key step", "Previous interesting event"),
     ("Open or close the tools", "Switch between All tools and the Simple view"),
     ("Show the list of steps", "List of events"),
     ("Schedule faults", "Fault script"),
@@ -162,6 +162,10 @@ pub const FORMER_NAMES: &[(&str, &str)] = &[
     ("Show the causal past, causal future, and concurrent events", "Happened before, causality, light cone"),
     ("Find a bug (model checking)", "Model checker: search for a counterexample, a violated property"),
     ("Client history: is it linearizable?", "Consistency: linearizability, sequential consistency"),
+    ("Next key step", "Next key event"),
+    ("Previous key step", "Previous key event"),
+    ("Play the next story", "Try the playground's next experiment"),
+    ("Go to the free run", "Leave the experiment"),
 ];
 
 /// Former names by which a command is found.

@@ -1,7 +1,5 @@
 //! A guide's figure as an experiment, whose landmarks are the figure's steps.
 
-use std::rc::Rc;
-
 use crate::catalog::listing::listed_scenario;
 use crate::player::{Player, PlayerInput, Shown};
 use crate::program_run::scenarios::Annotation;
@@ -37,14 +35,8 @@ pub(crate) fn player_of_figure(
     scenario.landmarks = steps.iter().map(|event| Annotation { line: 0, event: *event, text: String::new() }).collect();
     scenario.annotations.clear();
 
-    let experiment = Experiment {
-        index: 0,
-        scenario: Rc::new(scenario),
-        plan: run.plan().clone(),
-        starts_at,
-        ends_at: *steps.last()?,
-        speed,
-    };
+    let experiment = Experiment::new(0, scenario, run.clone(), (starts_at, *steps.last()?));
+    let experiment = Experiment { figure_speed: Some(speed), ..experiment };
     let branches = BranchTree::new(run.truncated_with(starts_at, []));
     let mut player = Player::from(Shown::from_branches(entry, branches, 0, starts_at));
     player.live = Some(Live { position: Some((0, starts_at)), experiment: Some(experiment), ..Live::default() });

@@ -194,7 +194,7 @@ impl LiveFigure {
     }
 
     fn hold(&mut self, real_micros: u64) {
-        self.player.live.iter_mut().for_each(|live| live.holds.left = real_micros);
+        self.player.playback.holds.left = real_micros;
     }
 
     fn play(&mut self, is_playing: bool) {

@@ -104,7 +104,7 @@ fn first_experiment(playground: &mut Player) -> Option<Story> {
     Some(Story {
         scenario: first.scenario.clone(),
         plan: (*first.plan).clone(),
-        question: experiment::title_and_question(playground)?.1,
+        question: experiment::current_question(playground)?,
         starts_at: first.starts_at,
         ends_at: first.ends_at,
     })

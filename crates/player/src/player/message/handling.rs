@@ -83,7 +83,10 @@ impl PlayerInput {
 
 fn playback_row(message: &PlaybackMessage) -> Handling {
     match message {
-        PlaybackMessage::Faster | PlaybackMessage::Slower | PlaybackMessage::SetSpeed(_) => FIRST_VISIT,
+        PlaybackMessage::Faster
+        | PlaybackMessage::Slower
+        | PlaybackMessage::SetSpeed(_)
+        | PlaybackMessage::SkipRoutine(_) => FIRST_VISIT,
         PlaybackMessage::Tick(_) => Handling { keeps_notice: true, ..MOVE },
         PlaybackMessage::Step(..)
         | PlaybackMessage::Seek(..)
@@ -91,18 +94,20 @@ fn playback_row(message: &PlaybackMessage) -> Handling {
         | PlaybackMessage::Newest
         | PlaybackMessage::NextInteresting
         | PlaybackMessage::PreviousInteresting
+        | PlaybackMessage::PlayStep(_)
+        | PlaybackMessage::Replay
         | PlaybackMessage::TogglePlay => MOVE,
     }
 }
 
 fn playground_row(message: &PlayMessage) -> Handling {
     match message {
-        PlayMessage::Open(_) | PlayMessage::Continue => TOOL,
+        PlayMessage::Open(_) | PlayMessage::OpenStory(..) | PlayMessage::Continue => TOOL,
         PlayMessage::StartAgain | PlayMessage::Try(_) | PlayMessage::LeaveExperiment | PlayMessage::Press(_) => {
             Handling { changes_run: true, ..MOVE }
         }
-        PlayMessage::SeekTime(_) | PlayMessage::GoLive | PlayMessage::NextNews | PlayMessage::PreviousNews => MOVE,
-        PlayMessage::SetSpeed(_) | PlayMessage::HoldTarget(_) => Handling { keeps_notice: true, ..FIRST_VISIT },
+        PlayMessage::SeekTime(_) | PlayMessage::GoLive => MOVE,
+        PlayMessage::HoldTarget(_) => Handling { keeps_notice: true, ..FIRST_VISIT },
     }
 }
 
@@ -127,7 +132,11 @@ fn run_row(message: &RunMessage) -> Handling {
     match message {
         RunMessage::Configure(_) => Handling { changes_run: true, ..TOOL },
         RunMessage::Opening(OpenMessage::Go(_)) => Handling { keeps_notice: true, ..TOOL },
-        RunMessage::Load { .. } | RunMessage::Open(..) | RunMessage::Opening(..) | RunMessage::CurrentRules => TOOL,
+        RunMessage::Load { .. }
+        | RunMessage::Play { .. }
+        | RunMessage::Open(..)
+        | RunMessage::Opening(..)
+        | RunMessage::CurrentRules => TOOL,
     }
 }
 

@@ -4,6 +4,8 @@
 pub enum PlayMessage {
     /// Opens the playground of the algorithm with this id, or else of the algorithm or program that is shown.
     Open(Option<String>),
+    /// Opens that playground with the experiment that has this index. If it has none, its free run plays.
+    OpenStory(Option<String>, usize),
     /// Turns the shown run into a playground, which goes on from the current step without the rest of the script.
     Continue,
     /// Starts the playground again with the same settings, and without the user's moves.
@@ -16,11 +18,6 @@ pub enum PlayMessage {
     SeekTime(u64),
     /// Returns to the live edge, and runs on from there.
     GoLive,
-    /// Runs until the next key event.
-    NextNews,
-    PreviousNews,
-    /// Sets the speed to this many simulated microseconds in a second.
-    SetSpeed(u64),
     /// The pointer has entered the buttons, or left them.
     HoldTarget(bool),
     Press(PlayButton),
@@ -31,6 +28,8 @@ pub enum PlayMessage {
 pub enum PlayButton {
     PartitionOrHeal,
     CrashOrRestart,
+    /// Crashes the target, or the next process that is up.
+    Crash,
     MainRequest,
     AutomaticRequests,
 }

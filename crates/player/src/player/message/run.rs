@@ -9,16 +9,22 @@ pub enum PlaybackMessage {
     Seek(u32),
     Start,
     Newest,
-    /// To the next (or previous) decision, role change, fault or violation.
+    /// To the next (or previous) key step. Without narration, that is a decision, role change, fault, or violation.
     NextInteresting,
     PreviousInteresting,
+    /// Plays from the previous key step to the one at this event.
+    PlayStep(u32),
+    /// Plays the run again from its start, with the user's moves.
+    Replay,
     TogglePlay,
-    /// Plays this number of further events.
+    /// The clock has reached this number of further events. It plays them, up to the first one that holds it.
     Tick(u32),
     Faster,
     Slower,
-    /// By index in [`crate::player::run::playback::SPEEDS`].
+    /// By index in [`crate::player::run_page::playground::pace::SPEEDS`].
     SetSpeed(usize),
+    /// Sets whether a single step passes over routine events.
+    SkipRoutine(bool),
 }
 
 /// Messages that open runs and change their plan.
@@ -26,6 +32,8 @@ pub enum PlaybackMessage {
 pub enum RunMessage {
     /// Opens an algorithm: one of its shipped scenarios, or a free run when there is none with this id.
     Load { algorithm: String, scenario: Option<String> },
+    /// Opens a scenario at its start, and plays it as a story.
+    Play { algorithm: String, scenario: String },
     /// Opens a link's fragment, a whole link or the text of a file.
     Open(String),
     /// Messages to a document that is opened in slices, because it takes long.

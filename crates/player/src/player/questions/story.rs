@@ -13,7 +13,7 @@ use crate::player::questions::asked::{
 use crate::player::questions::exercise::all_notes;
 use crate::player::questions::turn::is_in_shown_scenario;
 use crate::player::run_page::footer::stops::story_milestones;
-use crate::player::run_page::heading::narration::suggest_next_run;
+use crate::player::run_page::heading::narration::next_run;
 use crate::player::shown::Shown;
 use crate::player::state::question::{ActiveQuestion, Phase};
 use crate::player::{Player, PlayerInput};
@@ -71,9 +71,9 @@ pub fn next_story_step(player: &mut Player) -> Option<PlayerInput> {
         player.seek_next_interesting();
         return None;
     }
-    if let (None, true, Some(suggestion)) = (next, player.is_watched(), suggest_next_run(player)) {
+    if let (None, true, Some((_, open))) = (next, player.is_watched(), next_run(player)) {
         // At the end of one run the next one begins.
-        return Some(suggestion.choice.message);
+        return Some(open);
     }
     // A question that follows in this run is a step too, and stops the story.
     if let (Some((Phase::Told, ..)), Some(next)) = (active, next)
@@ -101,9 +101,9 @@ pub fn frame_or_reveal_answer(player: &mut Player) {
 /// Goes on to what follows a question.
 fn skip_question(player: &mut Player) -> Option<PlayerInput> {
     frame_answers(player, false);
-    match (next_question(player), suggest_next_run(player)) {
+    match (next_question(player), next_run(player)) {
         (Some(next), _) => go_to_question(player, next),
-        (None, Some(suggestion)) => return Some(suggestion.choice.message),
+        (None, Some((_, open))) => return Some(open),
         (None, None) => player.notify("This is the end of the scenario.".to_owned()),
     }
     None

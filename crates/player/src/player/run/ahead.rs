@@ -5,12 +5,8 @@ use crate::sim::budget::Limit;
 use crate::sim::verdict::RunVerdict;
 
 use crate::player::lookup::first_interesting_event;
-use crate::player::run::playback::{NextStop, SPEEDS};
 use crate::player::shown::{RECORDED_AHEAD, Shown};
 use crate::trace::{MAX_EVENTS, Recording};
-
-/// Above this speed, playback doesn't pause at key events.
-const MAX_NARRATED_SPEED: f32 = 4.0;
 
 /// Most events that are recorded in search of the next one of some kind.
 const MAX_LOOKAHEAD_EVENTS: u32 = 10_000;
@@ -59,7 +55,10 @@ impl Player {
         match self.search_ahead(self.playback.event + 1, first_interesting_event) {
             Lookahead::Found(event) => self.seek(event),
             Lookahead::RunEnded => self.seek_newest(),
-            Lookahead::LimitReached => self.notify(steady_state_notice("")),
+            Lookahead::LimitReached => self.notify(format!(
+                "Nothing new happens in the next {MAX_LOOKAHEAD_EVENTS} events (no decisions, role changes, faults, or \
+                 violations). Send a request or inject a fault."
+            )),
         }
     }
 
@@ -79,40 +78,6 @@ impl Player {
             self.notify_end();
         }
         self.seek(event);
-    }
-
-    pub(crate) fn toggle_play(&mut self, next_stop: NextStop) {
-        self.playback.playing = !self.playback.playing;
-        let is_watched = self.playback.playing && self.is_watched();
-        self.playback.play_range = is_watched.then(|| (self.playback.event, next_stop(self)));
-        // Playing on after the notice that only heartbeats follow must not stop again.
-        self.playback.steady_state_at =
-            self.playback.steady_state_at.filter(|position| *position == (self.run.branch, self.playback.event));
-    }
-
-    /// Plays `events` further events. Playing ends with the run, and where the run only repeats itself.
-    pub(crate) fn play_events(&mut self, events: u32) {
-        let stops_at_key_events = self.is_watched() && SPEEDS.get(self.view.speed) <= Some(&MAX_NARRATED_SPEED);
-        let play_range = self.playback.play_range.filter(|_| stops_at_key_events);
-        let events = play_range.map_or(events, |(_, stop)| events.min(stop.saturating_sub(self.playback.event)));
-        let (target_event, last) = (self.playback.event.saturating_add(events), self.recording().last());
-        if target_event > last
-            && self.playback.steady_state_at.is_none()
-            && let Lookahead::LimitReached = self.search_ahead(last + 1, first_interesting_event)
-        {
-            (self.playback.playing, self.playback.event) = (false, last);
-            self.playback.steady_state_at = Some((self.run.branch, last));
-            return self.notify(steady_state_notice(" Click Play to keep watching anyway."));
-        }
-        self.record_to(target_event.saturating_add(1));
-        self.playback.event = target_event.min(self.recording().last());
-        if self.playback.event < target_event {
-            self.playback.playing = false;
-            self.notify_end();
-        }
-        if play_range.is_some_and(|(_, stop)| self.playback.event >= stop) {
-            (self.playback.playing, self.playback.play_range) = (false, None);
-        }
     }
 
     /// Says why there is no later event than the newest one.
@@ -142,12 +107,4 @@ impl Player {
         let target_len = scenario_len.max(self.playback.event + RECORDED_AHEAD);
         self.recording_mut().record_to(target_len);
     }
-}
-
-/// Notice for a run that only repeats itself.
-fn steady_state_notice(suffix: &str) -> String {
-    format!(
-        "Nothing new happens in the next {MAX_LOOKAHEAD_EVENTS} events (no decisions, role changes, faults, or \
-         violations). Send a request or inject a fault.{suffix}"
-    )
 }

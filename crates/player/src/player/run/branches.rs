@@ -236,7 +236,8 @@ impl Player {
         self.playback.event = event.min(self.recording().last());
         self.playback.jumps += 1;
         // A playground may be at the same position already, but in a future that has just been replaced.
-        self.live.iter_mut().for_each(|live| (live.position, live.waited) = (None, 0));
+        self.live.iter_mut().for_each(|live| live.position = None);
+        self.playback.waited = 0;
     }
 
     /// Removes a fork from the tree. If it was shown, its parent is shown instead.

@@ -106,7 +106,12 @@ impl Shown {
     /// In a playground, the simulated time that has passed since the current event, µs.
     pub(crate) fn waited(&self) -> u64 {
         let is_current = |live: &&Live| self.is_live() && live.position == Some((self.run.branch, self.playback.event));
-        self.live.as_ref().filter(is_current).map_or(0, |live| live.waited)
+        self.live.as_ref().filter(is_current).map_or(0, |_| self.playback.waited)
+    }
+
+    /// Whether a single step passes over routine events. An exercise may be about exactly those.
+    pub fn skips_routine(&self) -> bool {
+        self.view.skips_routine && self.guide == Guidance::None && self.lens.process.is_none()
     }
 
     /// Whether the picture lets the user change the run: it has no question, or the answer has been shown.

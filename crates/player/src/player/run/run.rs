@@ -130,9 +130,9 @@ impl Shown {
         let branches = self.branches_around(replay.recording.clone());
         let branch = branches.list().len() - 1;
         let mut next = Shown::from_branches(self.run.entry, branches, branch, replay.playhead);
+        next.playback.waited = replay.waited;
         next.live = self.live.as_ref().map(|live| Live {
             position: Some((branch, replay.playhead)),
-            waited: replay.waited,
             experiment: live.experiment.as_ref().map(|experiment| experiment.carried_over_to(next.recording().plan())),
             ..Live::default()
         });

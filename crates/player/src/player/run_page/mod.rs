@@ -10,3 +10,4 @@ pub mod overlay;
 pub mod panels;
 pub mod picture;
 pub mod playground;
+pub mod story;

@@ -1,4 +1,4 @@
-//! What a playground has besides its run: a clock that runs between events, its headline, and its experiment.
+//! What a playground has besides its run: its headline and its experiment. The holds belong to any run.
 
 use std::rc::Rc;
 
@@ -6,25 +6,19 @@ use crate::program_run::scenarios::ProgramScenario;
 use crate::scene::run_view::news::Subject;
 use crate::scene::run_view::options::Motion;
 
-use crate::model::{IndicationKind, ProcessId, RoleStyle};
+use crate::model::{IndicationKind, ProcessId, RoleStyle, Time};
+use crate::player::run_page::story::Story;
 use crate::sim::{EventKind, Plan, World};
 
 #[derive(Clone, Default)]
 pub struct Live {
     /// The branch and the event that the rest refers to. If the playhead is elsewhere, something has moved it.
     pub position: Option<(usize, u32)>,
-    /// Simulated time that has passed since the current event, µs.
-    pub waited: u64,
-    /// Simulated microseconds in a second, once the user has chosen a speed.
-    pub chosen_speed: Option<u64>,
-    /// The sentence in the headline. Without one, the headline is the playground's question.
+    /// The sentence in the headline, as long as it describes the picture.
     pub told: Option<Told>,
-    pub holds: Holds,
+    /// After that, the same sentence and the time at which it was true.
+    pub dated_headline: Option<(String, Time)>,
     pub experiment: Option<Experiment>,
-    /// The real time until the first experiment plays by itself, µs.
-    pub countdown: Option<u64>,
-    /// Whether the run pauses at the next key event.
-    pub stops_at_news: bool,
     /// Whether the main request goes out as soon as a process accepts it.
     pub awaits_request: bool,
     /// The process that the buttons keep aiming at while the pointer is on them.
@@ -92,27 +86,14 @@ pub struct Experiment {
     pub plan: Rc<Plan>,
     pub starts_at: u32,
     pub ends_at: u32,
-    /// Simulated microseconds in a second. Each experiment has its own time scale, so this replaces `chosen_speed`.
-    pub speed: u64,
+    pub story: Rc<Story>,
+    /// The speed of a guide's figure, in simulated microseconds a second.
+    pub figure_speed: Option<u64>,
 }
 
 impl Experiment {
     /// The same experiment for a run with this plan. If the settings are the original ones again, it goes on as written.
     pub(crate) fn carried_over_to(&self, plan: &Rc<Plan>) -> Experiment {
         Experiment { plan: if *plan == self.plan { plan } else { &self.plan }.clone(), ..self.clone() }
-    }
-}
-
-impl Live {
-    /// The state for the same playground with another run. It has the clock and the experiment of `next`, and the
-    /// user's choices.
-    pub(crate) fn carried_over_to(&self, next: Live) -> Live {
-        Live {
-            position: next.position,
-            waited: next.waited,
-            experiment: next.experiment,
-            chosen_speed: self.chosen_speed,
-            ..Live::default()
-        }
     }
 }

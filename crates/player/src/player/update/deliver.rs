@@ -5,7 +5,6 @@ use crate::player::interfere::selection::update_selection;
 use crate::player::message::{PanelMessage, PlayerInput};
 use crate::player::questions::asked::update_question;
 use crate::player::run_page::drawer::show_panel;
-use crate::player::run_page::footer::stops::next_milestone;
 use crate::player::run_page::picture::pins::update_pins;
 use crate::player::{Player, tools};
 
@@ -14,7 +13,7 @@ impl Player {
     /// through [`tools`].
     pub fn deliver(&mut self, message: PlayerInput) {
         match message {
-            PlayerInput::Playback(message) => self.update_playback(message, next_milestone),
+            PlayerInput::Playback(message) => self.update_playback(message),
             PlayerInput::Select(message) => update_selection(self, message),
             PlayerInput::Act(message) => update_act(self, message),
             PlayerInput::Branch(message) => self.update_branches(message),

@@ -176,7 +176,7 @@ impl Player {
         let Some(LensView { known_run: known, .. }) = &self.lens_view else { return message };
         let event = |known_event: u32| known.events.get(known_event as usize).copied().unwrap_or(self.playback.event);
         match message {
-            PlayerInput::Playback(PlaybackMessage::Seek(known_event)) => {
+            PlayerInput::Playback(PlaybackMessage::Seek(known_event) | PlaybackMessage::PlayStep(known_event)) => {
                 PlayerInput::Playback(PlaybackMessage::Seek(event(known_event)))
             }
             PlayerInput::Select(SelectionMessage::Select(Selection::Event(known_event))) => {
@@ -205,6 +205,7 @@ impl Player {
             }
             PlaybackMessage::Tick(events) => PlaybackMessage::Tick(events.min(events_left)),
             PlaybackMessage::Seek(wanted) => seek(wanted),
+            PlaybackMessage::PlayStep(step) => PlaybackMessage::PlayStep(step.min(limit)),
             PlaybackMessage::Newest => seek(limit),
             PlaybackMessage::NextInteresting => {
                 seek(first_interesting_event(self.recording(), event + 1).unwrap_or(limit))

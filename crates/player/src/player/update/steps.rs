@@ -8,8 +8,7 @@ use crate::player::run_page::drawer::{needs_drawer, refuse_tools};
 use crate::player::run_page::footer::stops::record_to_outcome;
 use crate::player::run_page::menus::inspector::selection_sentence;
 use crate::player::run_page::overlay::summary::record_seen;
-use crate::player::run_page::playground::clock::run_clock;
-use crate::player::run_page::playground::experiment::{COUNTDOWN_MICROS, next_index};
+use crate::player::run_page::playground::clock::{Frame, end_hold, run_clock};
 use crate::player::shown::DEFAULT_SPEED_INDEX;
 use crate::player::{Player, PlayerInput, tools};
 use crate::scene::input::scene_input::Selection;
@@ -96,6 +95,7 @@ impl Player {
 
     /// Brings the playground and the view in step with a change. Here and below, `None` stands for a message of the owner.
     pub fn end_change(&mut self, old: Position, message: Option<&PlayerInput>) {
+        self.follow_with_clock(&old, message);
         if self.live.is_some() {
             // Undoing a move or changing a setting doesn't pause a playground.
             self.playback.playing |=
@@ -124,6 +124,20 @@ impl Player {
             if !self.playback.playing || self.view.speed <= DEFAULT_SPEED_INDEX + 1 {
                 self.announce_playhead();
             }
+        }
+    }
+
+    /// Forgets what the clock had counted, or where it was to pause, once that no longer applies.
+    fn follow_with_clock(&mut self, old: &Position, message: Option<&PlayerInput>) {
+        let has_changed_run = message.is_some_and(|message| message.handling().changes_run);
+        if !self.playback.playing || has_changed_run {
+            self.playback.stop = None;
+        }
+        // A playground does this when it finds the words for its new moment.
+        let has_moved = (self.playback.event, self.run.branch) != (old.event, old.branch);
+        if has_moved && !self.is_live() && (!self.playback.playing || has_changed_run) {
+            self.playback.waited = 0;
+            end_hold(self);
         }
     }
 
@@ -182,20 +196,8 @@ impl Player {
         }
     }
 
-    /// Lets this much real time pass in a playground. Returns whether its headline has changed or it has paused.
-    pub fn run_clock(&mut self, real_micros: u64) -> bool {
+    /// Lets this much real time pass.
+    pub fn run_clock(&mut self, real_micros: u64) -> Frame {
         run_clock(self, real_micros)
-    }
-
-    /// Starts the countdown to a playground's first experiment, unless the run is paused or presented.
-    pub fn count_down_to_experiment(&mut self) {
-        if self.is_live() && self.playback.playing && self.view.presenting.is_none() && next_index(self).is_some() {
-            self.live.iter_mut().for_each(|live| live.countdown = Some(COUNTDOWN_MICROS));
-        }
-    }
-
-    /// Ends that countdown, and returns whether there was one.
-    pub fn cancel_countdown(&mut self) -> bool {
-        self.live.as_mut().is_some_and(|live| live.countdown.take().is_some())
     }
 }

@@ -1,6 +1,7 @@
 //! Judging a challenge: after every action the run is simulated ahead to see whether it reaches the goal.
 
 use crate::lesson::{Challenge, Task, TaskStatus};
+use crate::player::run::playback::Stop;
 use crate::player::state::question::Phase;
 use crate::player::{PlayerInput, Shown};
 use crate::session::challenge::opening::{Challenges, OpenChallenge};
@@ -108,7 +109,7 @@ fn advance(open: &mut OpenChallenge, challenge: &Challenge, shown: &Shown) -> Re
             open.phase = Phase::Told;
             PlaybackChange::SetPlaying(false).into()
         }
-        Phase::Running if playback.playing && playback.play_range.is_none_or(|(_, to)| to != open.outcome_event) => {
+        Phase::Running if playback.playing && playback.stop != Some(Stop::Event(open.outcome_event)) => {
             PlaybackChange::PlayUntil(open.outcome_event).into()
         }
         Phase::Open

@@ -34,9 +34,8 @@ fn the_manuals_program_with_parts_plays_its_experiment_to_the_ending() {
     session.handle(WriteMessage::Show);
     session.handle(WriteMessage::SetText(rest.split_once("```").unwrap().0.to_owned()));
     session.handle(PlayMessage::Open(None));
-    assert_eq!(Heading::of_playground(&session).headline, "Can the server keep up with a burst?");
-
     session.handle(PlayMessage::Try(Some(0)));
+    assert_eq!(Heading::of_playground(&session).title, ["Can the server keep up with a burst?"]);
     let mut was_overloaded = false;
     let has_ended = (0..600).any(|_| {
         session.run_clock(100_000);

@@ -33,7 +33,7 @@ fn the_process_of_the_sentence_is_marked_in_both_pictures() {
     for picture in [Picture::Network, Picture::Timeline] {
         let mut session = playground("raft");
         session.handle(PinMessage::Picture(picture));
-        assert!((0..200).any(|_| session.run_clock(SECOND / 10)) && told(&session).is_some());
+        assert!((0..200).any(|_| session.run_clock(SECOND / 10).has_news) && told(&session).is_some());
         let actor = session.recording().row(session.playback.event).unwrap().process;
         assert_eq!(run_options(&session, Screen::Laptop).told_process, Some(actor));
 
@@ -109,7 +109,7 @@ fn the_headline_colors_a_fill_only_while_network_shows_it() {
 fn the_headline_leaves_a_word_plain_if_it_is_drawn_in_several_colors() {
     let mut session = playground("crdt-or-set");
     session.handle(PlayMessage::Try(Some(0)));
-    (0..80).for_each(|_| _ = session.run_clock(250_000));
+    (0..240).for_each(|_| _ = session.run_clock(250_000));
     let words: Vec<String> = session.colored_words().into_iter().map(|(word, _)| word).collect();
     assert_eq!(words, ["STATE"]);
 }

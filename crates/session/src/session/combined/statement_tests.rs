@@ -24,7 +24,7 @@ fn play(session: &mut Session, message: PlayMessage) {
 
 /// Lets the clock run for one frame, without waiting for a headline to be read.
 fn run_frame(session: &mut Session) {
-    session.live.iter_mut().for_each(|live| (live.holds.left, live.holds.ramp) = (0, 0));
+    (session.playback.holds.left, session.playback.holds.ramp) = (0, 0);
     session.run_clock(SECOND / FRAMES_PER_SECOND);
 }
 
@@ -133,7 +133,6 @@ fn a_cell_that_changed_twice_in_a_moment_says_what_it_was_before_its_last_change
     assert!(at_ending.contains(&"was 3".to_owned()) && !at_ending.contains(&"was 1".to_owned()), "{at_ending:?}");
 
     // The same holds when the store isn't the process that acted last.
-    play(&mut session, PlayMessage::SetSpeed(100_000));
     session.handle(ActMessage::Action(Action::Fault(Fault::Pause { process: ProcessId(1) })));
     let after_move = table_texts(&session);
     assert!(after_move.contains(&"was 3".to_owned()) && !after_move.contains(&"was 1".to_owned()), "{after_move:?}");

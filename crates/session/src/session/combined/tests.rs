@@ -14,7 +14,7 @@ use crate::player::message::{
 use crate::player::run_page::footer::stops::story_milestones;
 use crate::player::run_page::heading::lines::Heading;
 use crate::player::run_page::heading::narration::{is_violated_at, watched_text_at};
-use crate::player::run_page::heading::parameters::steppers;
+use crate::player::run_page::heading::parameters::parameters_text;
 use crate::player::run_page::picture::spoken_state::spoken_state;
 use crate::question::{GivenAnswer, QuestionRef};
 use crate::scene::input::scene_input::Selection;
@@ -157,33 +157,26 @@ fn an_annotation_is_left_out_where_it_could_be_wrong_or_give_something_away() {
 }
 
 #[test]
-fn during_playback_the_text_follows_every_step_but_the_routine_ones() {
-    let mut session = watch("raft", "deposed-leader", 1);
-    let end = *story_milestones(&session).last().expect("it has stops");
-    let (mut expected, mut counts) = (heading(&session).headline, [0, 0]);
-    while session.playback.event + 1 < end {
-        if !session.playback.playing {
-            session.handle(PlaybackMessage::TogglePlay);
-        }
+fn during_playback_the_text_stays_at_the_latest_key_step() {
+    let mut session = watch("raft", "deposed-leader", 0);
+    let stops = story_milestones(&session);
+    let mut expected = heading(&session).headline;
+    session.handle(PlaybackMessage::TogglePlay);
+    for event in 1..stops[stops.len() - 1] {
         session.handle(PlaybackMessage::Tick(1));
-        let step = narration(session.recording(), session.playback.event);
-        if session.playback.playing {
-            counts[usize::from(step.is_routine)] += 1;
+        if stops.contains(&event) {
+            expected = narration(session.recording(), event).headline;
         }
-        if !step.is_routine {
-            expected.clone_from(&step.headline);
-        }
-        let shown = if session.playback.playing { &expected } else { &step.headline };
-        assert_eq!(&heading(&session).headline, shown, "step {}", session.playback.event);
+        let is_resting = crate::player::run_page::heading::narration::is_resting(&session);
+        assert_eq!((&heading(&session).headline, is_resting), (&expected, !stops.contains(&event)), "step {event}");
     }
-    assert!(counts.iter().all(|count| *count > 0), "{counts:?}");
 }
 
 #[test]
 fn playback_stops_at_each_phase_of_paxos_once() {
     let first = (catalog::find("paxos").expect("it ships").scenarios)().remove(0);
-    let view = watch("paxos", first.id, 0).watch_view().expect("the run has no question");
-    let labels: Vec<&str> = view.milestones.iter().map(|stop| stop.label.as_str()).collect();
+    let stops = crate::player::run_page::footer::stops::timeline(&watch("paxos", first.id, 0));
+    let labels: Vec<&str> = stops.iter().map(|stop| stop.label.as_str()).collect();
     assert!(labels.len() >= 4 && labels[0] == "Start", "{labels:?}");
     assert!(labels.iter().enumerate().all(|(index, label)| !labels[..index].contains(label)), "{labels:?}");
 }
@@ -194,7 +187,12 @@ fn a_scenario_with_a_long_setup_opens_after_it_but_a_link_opens_at_its_own_step(
     let start = session.recording().algorithm().view_spec().scenario("figure-7").starts_at;
     assert!(start > 0);
     assert_eq!((session.playback.event, &story_milestones(&session)[..2]), (start, &[0, start][..]));
-    assert_eq!(heading(&session).headline, crate::explore::story("raft", "figure-7").expect("it has one").question);
+    assert!(
+        crate::explore::story("raft", "figure-7")
+            .expect("it has one")
+            .situation
+            .starts_with(&heading(&session).headline)
+    );
     for step in [0, 3] {
         session.handle(PlaybackMessage::Seek(step));
         let mut friend = narrated();
@@ -313,38 +311,28 @@ fn a_lane_can_be_pinned_only_where_lanes_are_scarce() {
 }
 
 #[test]
-fn a_stepper_reruns_the_scenario_with_another_value() {
+fn another_value_reruns_the_scenario_and_changes_its_title_and_its_note() {
     let mut session = watch("dynamo-quorum", "read-repair", 5);
-    let read_quorum =
-        |session: &Session| steppers(session).into_iter().find(|stepper| stepper.text.starts_with("R = "));
     let note = |session: &Session| session.recording().algorithm().settings_note(session.recording().plan());
-    let (before, note_before) = (read_quorum(&session).expect("it has a read quorum"), note(&session));
-    assert_eq!(before.text, "R = 2");
-    session.handle(before.decrease.expect("it can be 1"));
-    let after = read_quorum(&session).expect("it has a read quorum");
-    assert_eq!((after.text.as_str(), after.decrease, session.playback.event), ("R = 1", None, 5));
+    let note_before = note(&session);
+    assert_eq!(parameters_text(&session), "N = 3, R = 2, W = 2");
+    session.handle(RunMessage::Configure(crate::player::message::SetupMessage::Parameter("read-quorum".to_owned(), 1)));
+    assert_eq!((parameters_text(&session).as_str(), session.playback.event), ("N = 3, R = 1, W = 2", 5));
     assert_ne!(note(&session), note_before);
+
+    let timeout = parameters_text(&watch("bully", "short-timeout", 1));
+    assert!(timeout.starts_with("T = ") && timeout.ends_with(" ms"), "{timeout}");
 }
 
 #[test]
-fn a_stepper_has_the_name_and_the_unit_that_settings_shows() {
-    let captions = |session: Session| -> Vec<String> {
-        steppers(&session).iter().map(|stepper| format!("{}: {}", stepper.name, stepper.text)).collect()
-    };
-    assert_eq!(captions(watch("dynamo-quorum", "read-repair", 1))[1], "Read quorum: R = 2");
-    let timeout = &captions(watch("bully", "short-timeout", 1))[0];
-    assert!(timeout.starts_with("ALIVE timeout: T = ") && timeout.ends_with(" ms"), "{timeout}");
-}
-
-#[test]
-fn every_parameter_that_an_algorithm_wants_to_show_has_a_stepper() {
+fn every_parameter_that_an_algorithm_wants_to_show_is_in_the_title() {
     for entry in catalog::ALL.iter() {
         for shipped in (entry.scenarios)() {
             let (id, mut session) = (shipped.id, Session::with_plan(entry, shipped.plan.clone(), 1, 0));
             let spec = session.recording().algorithm().view_spec();
             let declared = spec.scenario(id).parameters.unwrap_or(spec.parameters);
             session.run.shipped = Some(shipped);
-            assert_eq!(steppers(&session).len(), declared.len(), "{} {id}", entry.card.id);
+            assert_eq!(parameters_text(&session).matches(" = ").count(), declared.len(), "{} {id}", entry.card.id);
         }
     }
 }

@@ -82,8 +82,8 @@ fn time_commands() -> Vec<Command> {
     vec![
         time_command("Next step", &["ArrowRight", "PageDown", "j"], PlaybackMessage::Step(1)),
         time_command("Previous step", &["ArrowLeft", "PageUp", "k"], PlaybackMessage::Step(-1)),
-        time_command("Next key event", &["Shift+ArrowRight"], PlaybackMessage::NextInteresting),
-        time_command("Previous key event", &["Shift+ArrowLeft"], PlaybackMessage::PreviousInteresting),
+        time_command("Next key step", &["Shift+ArrowRight"], PlaybackMessage::NextInteresting),
+        time_command("Previous key step", &["Shift+ArrowLeft"], PlaybackMessage::PreviousInteresting),
         time_command("Jump to the start", &["Home"], PlaybackMessage::Start),
         time_command("Jump to the latest step", &["End"], PlaybackMessage::Newest),
         time_command("Play or pause", &[" "], PlaybackMessage::TogglePlay),
@@ -341,11 +341,15 @@ fn playground_commands() -> [Command; 10] {
     let command = |name, synonyms, message| searched(name, synonyms, PlayerInput::Play(message));
     let press = PlayMessage::Press;
     [
-        command("Open this algorithm's playground", &["sandbox", "free run", "live demo"][..], PlayMessage::Open(None)),
+        command(
+            "Open this algorithm's playground",
+            &["sandbox", "free run", "live demo"][..],
+            PlayMessage::OpenStory(None, 0),
+        ),
         command("Continue this run in the playground", &["keep running", "drop the script"], PlayMessage::Continue),
         command("Restart the playground", &["reset the playground"], PlayMessage::StartAgain),
-        command("Try the playground's next experiment", &["try this"], PlayMessage::Try(None)),
-        command("Leave the experiment", &["back to the free run"], PlayMessage::LeaveExperiment),
+        command("Play the next story", &["try this", "experiment"], PlayMessage::Try(None)),
+        command("Go to the free run", &["leave the experiment"], PlayMessage::LeaveExperiment),
         command("Partition or heal the playground's network", &[], press(PlayButton::PartitionOrHeal)),
         command("Crash or restart the playground's leader", &["kill the leader"], press(PlayButton::CrashOrRestart)),
         command("Send the playground's main request", &[], press(PlayButton::MainRequest)),

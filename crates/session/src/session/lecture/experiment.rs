@@ -46,8 +46,6 @@ pub(in crate::session) fn start_experiment(link: &str, shown: &Shown) -> Respons
 
 /// The events at which a remote stops in the shown experiment: its start, its turning points, and its ending.
 pub(super) fn experiment_stops(shown: &Shown) -> Option<Vec<u32>> {
-    let experiment = scripted(shown)?;
-    let landmarks = experiment.scenario.landmarks.iter().map(|landmark| landmark.event);
-    let turns = landmarks.filter(|event| (experiment.starts_at + 1..experiment.ends_at).contains(event));
-    Some([experiment.starts_at].into_iter().chain(turns).chain([experiment.ends_at]).collect())
+    let story = &scripted(shown)?.story;
+    Some([story.start].into_iter().chain(story.steps.iter().map(|step| step.event)).collect())
 }

@@ -6,6 +6,7 @@ use crate::player::message::{QuestionMessage, RunMessage};
 use crate::player::questions::asked::next_question;
 use crate::player::questions::story::remote_control_stops;
 use crate::player::run::policy::Waiting;
+use crate::player::run_page::story::is_over;
 use crate::player::state::question::Phase;
 use crate::player::{PlayerInput, Shown};
 use crate::question::{Question, QuestionRef};
@@ -45,7 +46,7 @@ impl LectureLibrary {
     }
 
     /// Whether the current step shows something in place of the session's run.
-    pub(in crate::session) fn is_run_covered(&self) -> bool {
+    pub fn is_run_covered(&self) -> bool {
         self.lecture_drawing_link().or(self.lecture_page_link()).is_some() || self.lecture_text().is_some()
     }
 
@@ -61,7 +62,7 @@ impl LectureLibrary {
         Some((open.step_number.min(step_count), step_count))
     }
 
-    /// Whether the speaker has changed the run of the current step. The remote control then stays in that run.
+    /// Whether the speaker has changed the run of the current step. The remote control then follows that run to its ending.
     pub fn is_improvising(&self, shown: &Shown) -> bool {
         let Some(open) = self.open.as_ref().filter(|open| open.waiting.is_none()) else { return false };
         let has_run = self.lecture_step().is_some() && !self.is_run_covered() && shown.is_watched();
@@ -202,10 +203,16 @@ impl LectureLibrary {
 
     /// Goes on in the lecture. Without one, or before the question of a step, it goes on in the run.
     pub(in crate::session) fn advance_lecture(&mut self, shown: &Shown, learning: &Learning) -> Response {
-        let Some(open) = self.open.as_ref().filter(|_| !self.is_improvising(shown)) else {
-            return Continuation::NextStoryStep.into();
-        };
+        let Some(open) = &self.open else { return Continuation::NextStoryStep.into() };
         let next_step = open.step_number + 1;
+        if self.is_improvising(shown) {
+            // A changed run has an ending of its own, after which the lecture goes on.
+            return if is_over(shown) {
+                self.go_to_lecture_step(next_step, shown)
+            } else {
+                Continuation::NextStoryStep.into()
+            };
+        }
         if open.waiting.is_some() {
             return self
                 .has_step_failed_to_load(shown, learning)

@@ -127,8 +127,7 @@ fn player_row(message: &PlayerInput) -> Handling {
     );
     let keeps_address = matches!(
         message,
-        PlayerInput::Play(PlayMessage::SetSpeed(_) | PlayMessage::HoldTarget(_))
-            | PlayerInput::Question(QuestionMessage::Loaded(..))
+        PlayerInput::Play(PlayMessage::HoldTarget(_)) | PlayerInput::Question(QuestionMessage::Loaded(..))
     );
     Handling {
         needs_tools: row.needs_tools,

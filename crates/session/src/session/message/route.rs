@@ -139,7 +139,7 @@ mod tests {
         let questions = crate::question::Questions::shipped();
         for entry in crate::catalog::ALL {
             let (id, scenarios) = (entry.card.id, (entry.scenarios)());
-            assert_eq!(hub_tabs(id).len(), 5, "{id}");
+            assert_eq!(hub_tabs(id).len(), 4, "{id}");
             let has_question = scenarios.iter().any(|scenario| questions.of_scenario(id, scenario.id).count() > 0);
             assert!(has_question, "{id} needs a scenario with a question");
             let is_program = crate::catalog::listing::listed_program(id).is_some();

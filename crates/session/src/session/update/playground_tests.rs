@@ -18,7 +18,7 @@ fn playground(algorithm: &str) -> Session {
 /// Lets the clock run for this long, not counting its holds.
 fn run_for(session: &mut Session, seconds: u64) {
     for _ in 0..seconds * 20 {
-        session.live.iter_mut().for_each(|live| (live.holds.left, live.holds.ramp) = (0, 0));
+        (session.playback.holds.left, session.playback.holds.ramp) = (0, 0);
         session.run_clock(SECOND / 20);
     }
 }
@@ -27,6 +27,7 @@ fn notice(session: &Session) -> &str {
     session.feedback.notice.as_ref().map_or("", |notice| &notice.text)
 }
 
+const REAL_TIME: PlaybackMessage = PlaybackMessage::SetSpeed(6);
 const CRASH: Action = Action::Fault(Fault::Crash { process: ProcessId(1) });
 
 fn set_period(session: &mut Session, period: &str) {
@@ -52,7 +53,8 @@ fn crash_time(session: &Session) -> Option<Time> {
 #[test]
 fn a_move_in_a_playground_keeps_its_time_when_the_program_is_edited() {
     let mut session = ticking("30 ms");
-    session.run_clock(5 * SECOND);
+    session.handle(REAL_TIME);
+    session.run_clock(50_000);
     session.handle(ActMessage::Action(CRASH));
     assert_eq!(crash_time(&session), Some(Time(50_000)));
     set_period(&mut session, "7 ms");
@@ -67,8 +69,9 @@ fn an_edit_keeps_the_clock_and_says_that_other_forks_are_gone() {
     session.handle(ActMessage::Action(CRASH));
     session.handle(PlayMessage::SeekTime(10_000));
     session.handle(ActMessage::Action(CRASH));
+    session.handle(REAL_TIME);
     session.handle(PlaybackMessage::TogglePlay);
-    session.run_clock(SECOND);
+    session.run_clock(10_000);
     assert_eq!((session.forks().len(), now(&session)), (3, Time(20_000)));
     set_period(&mut session, "31 ms");
     assert_eq!(
@@ -96,7 +99,8 @@ fn redo_returns_to_the_time_of_the_move_even_if_the_run_has_reached_the_same_ste
     session.handle(ActMessage::Action(CRASH));
     let event = session.playback.event;
     session.handle(BranchMessage::Undo);
-    run_for(&mut session, 4);
+    session.handle(REAL_TIME);
+    session.run_clock(40_000);
     assert_eq!((session.playback.event, now(&session)), (event, Time(40_000)));
     session.handle(BranchMessage::Redo);
     assert_eq!((session.playback.event, now(&session)), (event, Time::ZERO));
@@ -182,17 +186,4 @@ fn the_remote_control_stops_at_each_hold_of_an_experiment() {
     }
     session.handle(PresentMessage::Back);
     assert_eq!(session.playback.event, stops[stops.len() - 2]);
-}
-
-#[test]
-fn a_presentation_ends_the_countdown_to_an_experiment() {
-    for is_presented in [false, true] {
-        let mut session = playground("two-phase-commit");
-        session.count_down_to_experiment();
-        if is_presented {
-            session.handle(PresentMessage::Toggle);
-        }
-        run_for(&mut session, 9);
-        assert_eq!(experiment::is_due(&session), !is_presented);
-    }
 }

@@ -10,6 +10,7 @@ use crate::player::questions::exercise::go_to_own_question;
 use crate::player::questions::story::{frame_or_reveal_answer, next_story_step, previous_story_step};
 use crate::player::questions::turn::play_turn;
 use crate::player::replay::{begin_document, open_document_text};
+use crate::player::run::playback::Stop;
 use crate::player::state::question::Phase;
 use crate::scene::input::scene_input::Selection;
 use crate::scene::input::timestamps::TimestampKind;
@@ -136,7 +137,7 @@ fn change_playback(player: &mut Player, change: PlaybackChange) {
             player.recording_mut().record_to(event.saturating_add(1));
             let event = event.min(player.recording().last());
             player.playback.playing = player.playback.event < event;
-            player.playback.play_range = Some((player.playback.event, event));
+            player.playback.stop = Some(Stop::Event(event));
         }
         PlaybackChange::RecordThrough(event) => _ = player.recording_mut().record_to(event.saturating_add(1)),
         PlaybackChange::RecordAhead => player.record_ahead(),

@@ -1,7 +1,8 @@
 //! Hands a message to its feature.
 
 use crate::player::PlayerInput;
-use crate::player::message::{PanelMessage, PlayMessage, QuestionMessage};
+use crate::player::message::{PanelMessage, PlaybackMessage, QuestionMessage};
+use crate::player::run_page::story::is_over;
 use crate::session::message::route::Page;
 use crate::session::message::{ChallengeMessage, Input, LessonMessage, PresentMessage};
 use crate::session::session::Session;
@@ -59,12 +60,13 @@ impl Session {
     /// Returns whether it did.
     pub(in crate::session) fn steer_playground(&mut self, input: &Input) -> bool {
         let message = match input {
-            Input::Present(PresentMessage::On) => PlayMessage::NextNews,
-            Input::Present(PresentMessage::Back) => PlayMessage::PreviousNews,
+            Input::Present(PresentMessage::On) => PlaybackMessage::NextInteresting,
+            Input::Present(PresentMessage::Back) => PlaybackMessage::PreviousInteresting,
             _ => return false,
         };
         let lectures = &self.workspace.lectures;
-        let is_in_lecture = lectures.lecture_progress().is_some() && !lectures.is_improvising(self);
+        let leaves_slide = message == PlaybackMessage::NextInteresting && is_over(self);
+        let is_in_lecture = lectures.lecture_progress().is_some() && (!lectures.is_improvising(self) || leaves_slide);
         let steers = self.is_live() && !is_in_lecture;
         if steers {
             self.player.deliver(message.into());

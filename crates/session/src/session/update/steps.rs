@@ -62,9 +62,14 @@ impl Session {
     /// Lets a script change the run as a program that uses the library would: nothing is recorded for the narration's
     /// sake, so its results don't depend on the page. The drawer stays as it is, unless the script opens a question.
     pub fn without_narration<T>(&mut self, change: impl FnOnce(&mut Session) -> T) -> T {
-        if self.is_live() {
-            return change(self);
-        }
+        let skips_routine = std::mem::take(&mut self.view.skips_routine);
+        let result = if self.is_live() { change(self) } else { self.without_drawer(change) };
+        self.view.skips_routine = skips_routine;
+        self.refresh_visible(true);
+        result
+    }
+
+    fn without_drawer<T>(&mut self, change: impl FnOnce(&mut Session) -> T) -> T {
         let drawer = self.drawer.take();
         let wanted_narration = self.view.wants_narration;
         self.view.wants_narration = false;
@@ -78,7 +83,6 @@ impl Session {
             self.show_run_alone();
         }
         self.player.follow_playground(false);
-        self.refresh_visible(true);
         result
     }
 }

@@ -61,12 +61,6 @@ fn commands_that_run_ahead_end_where_nothing_more_happens_by_itself() {
     );
     assert!(session.recording().len() < 1_000, "{} events are recorded", session.recording().len());
 
-    session.handle(PlaybackMessage::TogglePlay);
-    while session.playback.playing {
-        session.handle(PlaybackMessage::Tick(17));
-        assert!(session.playback.event < 1_000, "it plays heartbeats at step {}", session.playback.event);
-    }
-    assert!(notice_text(&session).starts_with("Nothing new happens in the next"), "{}", notice_text(&session));
     let before = session.playback.event;
     session.handle(PlaybackMessage::TogglePlay);
     session.handle(PlaybackMessage::Tick(17));

@@ -1,4 +1,4 @@
-//! The stops on the timeline of a run: its start, its key steps, and its end. *Play* pauses at each of them.
+//! The stops on the timeline of a run: its start, its key steps, and its end.
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -8,7 +8,7 @@ use crate::scene::run_view::key_steps::{KeyStep, key_steps};
 
 use crate::explore::{self, Story};
 use crate::model::{IndicationKind, RoleStyle};
-use crate::player::lookup::{alarm_steps, first_interesting_event};
+use crate::player::lookup::alarm_steps;
 use crate::player::run::sharing::follows_plan;
 use crate::player::run_page::footer::ending::ending_of;
 use crate::player::run_page::heading::changed::last_change;
@@ -22,8 +22,6 @@ use crate::verdicts::lab_findings::{lab_run, step_of_line};
 const DECISIVE_WEIGHT: u8 = 4;
 /// Weight of a change of role.
 const ROLE_CHANGE_WEIGHT: u8 = 3;
-/// Longest playback from one milestone to the next, in seconds.
-const MAX_PLAY_SECONDS: f32 = 5.0;
 
 /// Story of the shown run. Only the first branch of a shipped scenario has one, and only while it is still the run that
 /// the story describes: with other settings or an earlier action, it may end differently.
@@ -109,32 +107,12 @@ pub fn story_milestones(shown: &Shown) -> Vec<u32> {
     timeline(shown).into_iter().map(|stop| stop.event).collect()
 }
 
-/// Speed at which the current playback reaches its milestone in time, in events a second.
-pub fn pace_to_milestone(shown: &Shown) -> Option<f32> {
-    let (from, to) = shown.playback.play_range?;
-    Some(to.saturating_sub(from) as f32 / MAX_PLAY_SECONDS)
-}
-
 /// Records a changed run up to its outcome, so that the key events on the way there can be shown and played.
 pub(crate) fn record_to_outcome(player: &mut Player) {
     if player.is_watched() && last_change(player).is_some() {
         let end = player.story_end();
         player.record_to(end.saturating_add(1));
     }
-}
-
-/// The event at which *Play* stops next: a milestone, or beyond the story the next interesting event.
-pub(crate) fn next_milestone(shown: &Shown) -> u32 {
-    let event = shown.playback.event;
-    if last_change(shown) == Some(event) {
-        // After a change, play straight to its outcome.
-        return shown.story_end().max(event + 1);
-    }
-    if let Some(milestone) = story_milestones(shown).into_iter().find(|milestone| *milestone > event) {
-        return milestone;
-    }
-    let next_interesting = first_interesting_event(shown.recording(), event + 1);
-    next_interesting.unwrap_or_else(|| event.saturating_add(crate::player::shown::RECORDED_AHEAD))
 }
 
 /// The last event in this range that decides something, or else changes a role, or else is interesting at all.

@@ -79,7 +79,7 @@ impl Heading {
 
     /// The heading of a playground.
     pub fn of_playground(shown: &Shown) -> Heading {
-        Heading::new([headline::title(shown)], headline::text(shown))
+        Heading::new([headline::title(shown), parameters_text(shown)], headline::text(shown))
     }
 
     fn under_context(shown: &Shown, context: &str, text: (String, String)) -> Heading {
@@ -87,10 +87,12 @@ impl Heading {
         let is_repeated = context == text.0 || context == shown.card().name;
         let context = if is_repeated { String::new() } else { context.to_owned() };
         let title = match disabled.map(|variant| variant.rule).collect::<Vec<_>>().as_slice() {
-            [rule] => [String::new(), format!("without the rule “{}”", rule.trim_end_matches('.'))],
+            [rule] if context.is_empty() => {
+                [String::new(), format!("without the rule “{}”", rule.trim_end_matches('.'))]
+            }
             _ => [context, disabled_rules_text(shown)],
         };
-        Heading::new(title, text)
+        Heading::new(title.into_iter().chain([parameters_text(shown)]), text)
     }
 }
 

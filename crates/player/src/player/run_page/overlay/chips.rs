@@ -1,4 +1,4 @@
-//! The chips over the picture: one for each fault that is active now. Clicking a chip ends its fault.
+//! The chips in the heading: one for each fault that is active now. Clicking a chip ends its fault.
 
 use crate::player::PlayerInput;
 use crate::sim::directive::Directive;
@@ -9,14 +9,19 @@ use crate::model::{ProcessId, ProcessNames};
 use crate::player::interfere::sides::has_partition;
 use crate::player::labels::rule_name;
 use crate::player::lookup::messages_in_flight;
-use crate::player::message::{ActMessage, CausalityMessage, CompareMessage, LaneMessage, LensMessage, ViewMessage};
+use crate::player::message::{
+    ActMessage, CausalityMessage, CompareMessage, LaneMessage, LensMessage, Tool, ViewMessage,
+};
+use crate::player::run_page::heading::live::violated_property;
 use crate::player::run_page::menus::clock::first_drift;
+use crate::player::run_page::playground::assumptions::broken_assumption;
 use crate::player::shown::Shown;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::input::lane_order::LaneOrder;
 use crate::scene::input::time_scale::TimeAxis;
 use crate::scene::input::timestamps::TimestampKind;
 use crate::scene::run_view::options::Picture;
+use crate::scene::words::narration::property_label;
 use crate::scene::words::sentence::capital;
 use crate::sim::{Action, ProcessStatus, World};
 
@@ -93,6 +98,8 @@ pub enum ChipKind {
     Degraded,
     /// A rule of the algorithm is disabled.
     Rule,
+    /// A property or an assumption doesn't hold. A click explains that, but can't end it.
+    Verdict,
     /// It isn't a fault.
     Setting,
 }
@@ -116,6 +123,27 @@ pub fn chips(shown: &Shown) -> Vec<Chip> {
     }));
     chips.truncate(MAX_CHIPS);
     chips
+}
+
+/// The property that the run has violated, or else the assumption that the user's moves have broken.
+pub fn verdict_chip(shown: &Shown) -> Option<Chip> {
+    if let Some(property) = violated_property(shown) {
+        return Some(Chip {
+            label: format!("Violates “{}”", property_label(&shown.world(), property, None)),
+            remedy: "Show why".to_owned(),
+            icon: GlyphKind::Violation,
+            kind: ChipKind::Verdict,
+            message: PlayerInput::ShowWhy(property),
+        });
+    }
+    let assumed = shown.is_changed().then(|| broken_assumption(shown))??;
+    Some(Chip {
+        label: format!("Assumption “{assumed}” doesn’t hold"),
+        remedy: "Show the settings".to_owned(),
+        icon: GlyphKind::Ignored,
+        kind: ChipKind::Verdict,
+        message: PlayerInput::Tool(Tool::Settings),
+    })
 }
 
 /// The rules that are disabled, and the automatic requests.

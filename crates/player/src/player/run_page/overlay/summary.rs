@@ -92,7 +92,7 @@ pub(crate) fn summary_view(shown: &Shown) -> Option<SummaryView> {
 }
 
 /// Were enough runs of this algorithm seen to sum them up?
-pub(crate) fn is_summary_due(shown: &Shown) -> bool {
+pub fn is_summary_due(shown: &Shown) -> bool {
     shown
         .view
         .viewing_history

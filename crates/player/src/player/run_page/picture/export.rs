@@ -156,14 +156,9 @@ pub fn current_heading(player: &Player, task: Option<String>, view: Option<Watch
     }
     match (task, view) {
         (Some(sentence), _) => [algorithm_heading(shown), sentence, String::new()],
-        (None, Some(start)) if shown.playback.event == 0 => {
-            // Right under the scenario's question, the algorithm's purpose would read like the answer.
-            let situation = start.introduction.last().cloned().unwrap_or_default();
-            [figure_title(shown, &start.context_line), start.sentence, situation]
-        }
         (None, Some(view)) => {
             let Heading { headline, detail, .. } = Heading::of_run(player, &view);
-            [figure_title(shown, &shown.subject()), headline, detail]
+            [figure_title(shown, &view.context_line), headline, detail]
         }
         (None, None) => step_heading(shown, shown.playback.event),
     }

@@ -45,7 +45,7 @@ fn read_chart<T>(shown: &Shown, is_exported: bool, read: impl FnOnce(&TimeCharts
     }
 
     // While the picture stands still, the numbers have to be exactly those of its moment.
-    let is_held = shown.live.as_ref().is_some_and(|live| live.holds.left > 0);
+    let is_held = shown.playback.holds.left > 0;
     measures.update_charts(names, is_held || is_exported || !is_ticking(shown));
     measures.charts().map(read)
 }

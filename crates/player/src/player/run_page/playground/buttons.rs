@@ -61,6 +61,8 @@ pub fn button(shown: &Shown, button: PlayButton) -> Option<MenuChoice> {
     let world = shown.world();
     let process_count = world.plan().processes;
     let fault = |name: String, icon, fault| action_choice(shown, name, icon, Action::Fault(fault));
+    let is_down =
+        |process: &ProcessId| world.host(*process).is_some_and(|host| host.status() == ProcessStatus::Crashed);
     let choice = match button {
         PlayButton::PartitionOrHeal if world.cuts().next().is_some() => {
             fault("Heal".to_owned(), GlyphKind::IconRelease, Fault::HealAll)
@@ -73,25 +75,13 @@ pub fn button(shown: &Shown, button: PlayButton) -> Option<MenuChoice> {
             let group = if is_alone { vec![target] } else { minority_with(target, process_count) };
             fault(format!("Partition {}", shown.names().of(target)), GlyphKind::IconKnife, Fault::Isolate { group })
         }
-        PlayButton::CrashOrRestart => {
-            let is_down =
-                |process: &ProcessId| world.host(*process).is_some_and(|host| host.status() == ProcessStatus::Crashed);
-            let target = target(shown);
-            match [target].into_iter().chain(ProcessId::all(process_count)).find(is_down) {
-                Some(process) => fault(
-                    format!("Restart {}", shown.names().of(process)),
-                    GlyphKind::Recover,
-                    Fault::Recover { process },
-                ),
-                None if let Some((process, request)) = modeled_crash(shown) => {
-                    action_choice(shown, format!("Crash {}", shown.names().of(process)), GlyphKind::Crash, request)
-                }
-                None => fault(
-                    format!("Crash {}", shown.names().of(target)),
-                    GlyphKind::Crash,
-                    Fault::Crash { process: target },
-                ),
-            }
+        PlayButton::CrashOrRestart if let Some(process) = from_target(shown).find(is_down) => {
+            fault(format!("Restart {}", shown.names().of(process)), GlyphKind::Recover, Fault::Recover { process })
+        }
+        PlayButton::Crash | PlayButton::CrashOrRestart => {
+            let process = from_target(shown).find(|process| !is_down(process))?;
+            let (process, crash) = modeled_crash(shown).unwrap_or((process, Action::Fault(Fault::Crash { process })));
+            action_choice(shown, format!("Crash {}", shown.names().of(process)), GlyphKind::Crash, crash)
         }
         PlayButton::MainRequest => {
             let request = main_request(shown.recording(), shown.playback.event)?;
@@ -110,6 +100,11 @@ pub fn button(shown: &Shown, button: PlayButton) -> Option<MenuChoice> {
         }
     };
     choice.refusal.is_none().then_some(choice)
+}
+
+/// The target, and then all processes in order.
+fn from_target(shown: &Shown) -> impl Iterator<Item = ProcessId> {
+    [target(shown)].into_iter().chain(ProcessId::all(shown.recording().plan().processes))
 }
 
 /// The algorithm's own crash, at the target or else at the first process that is still in service.

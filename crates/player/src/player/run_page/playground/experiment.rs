@@ -1,4 +1,4 @@
-//! The experiments behind *Try this*. Each one is a scenario that is played live, from just before its fault to its ending.
+//! The stories that a playground lists under `try`, its experiments. Each one is a scenario that is played live, from just before its fault to its ending.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -6,25 +6,22 @@ use std::rc::Rc;
 use crate::catalog::listing::listed_scenario;
 use crate::model::late_code::Slot;
 use crate::player::Player;
-use crate::program_run::scenarios::{DeclaredExperiment, ExperimentError, PlaygroundSection, ProgramScenario};
+use crate::program_run::scenarios::{
+    Annotation, DeclaredExperiment, ExperimentError, PlaygroundSection, ProgramScenario,
+};
 use crate::sim::play::experiment_plan;
 
 use super::open::switch_to;
-use super::pace::speed_to_fit;
 use crate::document::scenarios_of;
-use crate::model::SECOND;
 use crate::player::run::sharing::follows_plan;
+use crate::player::run_page::story::Story;
 use crate::player::shown::Shown;
 use crate::player::state::live::{Experiment, Live};
-use crate::sim::Plan;
+use crate::scene::run_view::key_steps::{KeyStep, key_steps};
+use crate::scene::run_view::outline::{ColumnChoice, Outline};
+use crate::scene::words::sentence::capital;
+use crate::sim::{EventRow, Plan};
 use crate::trace::{BranchTree, Recording};
-
-/// If the visitor does nothing for this long, the first experiment plays by itself, µs.
-pub const COUNTDOWN_MICROS: u64 = 4 * SECOND;
-/// An experiment speeds up so that it reaches its ending in this time, if its messages can still be followed, µs.
-const TARGET_MICROS: u64 = 14_500_000;
-/// About how long a hold takes, including the time to slow down and speed up again, µs.
-const TYPICAL_HOLD_MICROS: u64 = 2_400_000;
 
 type ScenarioReader = fn(&Plan) -> Vec<ProgramScenario>;
 
@@ -49,19 +46,9 @@ pub fn scripted(shown: &Shown) -> Option<&Experiment> {
     current(shown).filter(|it| Rc::ptr_eq(&it.plan, recording.plan()) && recording.decisions().is_empty())
 }
 
-/// Whether an experiment is on its way to its ending.
+/// Whether an experiment has yet to go past its ending.
 pub(super) fn is_under_way(shown: &Shown) -> bool {
-    scripted(shown).is_some_and(|experiment| shown.playback.event < experiment.ends_at)
-}
-
-/// Whether the clock holds at this event. It's `None` if the scenario names no landmarks, which leaves it to the news.
-pub(super) fn holds_at(experiment: &Experiment, event: u32) -> Option<bool> {
-    let landmarks = &experiment.scenario.landmarks;
-    // Nothing is narrated after the ending, so that the result stays on the screen.
-    if event >= experiment.ends_at {
-        return Some(event == experiment.ends_at);
-    }
-    (!landmarks.is_empty()).then(|| landmarks.iter().any(|landmark| landmark.event == event))
+    scripted(shown).is_some_and(|experiment| shown.playback.event <= experiment.ends_at)
 }
 
 /// The landmarks that the experiment has reached, up to its ending.
@@ -79,7 +66,7 @@ pub fn next_index(shown: &Shown) -> Option<usize> {
 }
 
 /// The question that an experiment answers. The first one answers the playground's own.
-pub(super) fn question<'a>(section: &'a PlaygroundSection, index: usize, scenario: &'a ProgramScenario) -> &'a str {
+pub(crate) fn question<'a>(section: &'a PlaygroundSection, index: usize, scenario: &'a ProgramScenario) -> &'a str {
     if index == 0 && !section.question.is_empty() {
         &section.question
     } else if scenario.headline.is_empty() {
@@ -89,32 +76,13 @@ pub(super) fn question<'a>(section: &'a PlaygroundSection, index: usize, scenari
     }
 }
 
-/// The label and the question of each experiment, for the menu.
-pub fn labels_and_questions(shown: &Shown) -> Rc<Vec<(String, String)>> {
-    shown.caches.experiment_menu.get_or_compute((), || {
-        let section = shown.playground_section();
-        let entry = |(index, declared): (usize, &DeclaredExperiment)| {
-            let scenario = scenario_of(shown, declared);
-            let asked = scenario.as_ref().map_or("", |scenario| question(&section, index, scenario));
-            (declared.label.clone(), asked.to_owned())
-        };
-        section.experiments.iter().enumerate().map(entry).collect()
-    })
+/// The question of the experiment that the run began as.
+pub fn current_question(shown: &Shown) -> Option<String> {
+    let experiment = current(shown)?;
+    Some(question(&shown.playground_section(), experiment.index, &experiment.scenario).to_owned())
 }
 
-/// The title of the experiment that is being played as written, and its question.
-pub fn title_and_question(shown: &Shown) -> Option<(String, String)> {
-    let experiment = scripted(shown)?;
-    let section = shown.playground_section();
-    let title = match section.experiments.get(experiment.index) {
-        // An audience may not get to see the other experiments.
-        Some(declared) if shown.view.presenting.is_some() => declared.label.clone(),
-        _ => format!("Experiment {} of {}", experiment.index + 1, section.experiments.len()),
-    };
-    Some((title, question(&section, experiment.index, &experiment.scenario).to_owned()))
-}
-
-fn scenario_of(shown: &Shown, declared: &DeclaredExperiment) -> Option<ProgramScenario> {
+pub(crate) fn scenario_of(shown: &Shown, declared: &DeclaredExperiment) -> Option<ProgramScenario> {
     let plan = shown.recording().plan();
     if plan.program.is_some() {
         return READ_SCENARIOS.get()?(plan).into_iter().find(|scenario| scenario.id == declared.scenario);
@@ -134,34 +102,64 @@ pub(super) fn start(player: &mut Player, index: usize) {
     let Some(scenario) = scenario_of(player, declared) else {
         return player.refuse(format!("The scenario “{}” is missing or has an error.", declared.scenario));
     };
-    let (experiment, rehearsal) = match rehearse(player, index, declared, scenario) {
+    let experiment = match rehearse(player, index, declared, scenario) {
         Ok(rehearsed) => rehearsed,
         Err(error) => return player.refuse(format!("This experiment can’t be played ({error}).")),
     };
 
-    let setup = rehearsal.truncated_with(experiment.starts_at, []);
+    let setup = experiment.story.recording.truncated_with(experiment.starts_at, []);
     let mut next = Shown::from_branches(player.run.entry, BranchTree::new(setup), 0, experiment.starts_at);
     next.live = Some(Live { experiment: Some(experiment), ..Live::default() });
     switch_to(player, next);
 }
 
-/// Plays a scenario up to its ending, to find out where that is and how fast the clock has to run.
+/// Plays a scenario up to its ending, to find out where that is.
 fn rehearse(
     shown: &Shown,
     index: usize,
     declared: &DeclaredExperiment,
     scenario: ProgramScenario,
-) -> Result<(Experiment, Recording), ExperimentError> {
+) -> Result<Experiment, ExperimentError> {
     let run = declared.rehearse(&scenario, shown.run.entry.algorithm(&scenario.plan))?;
-    let plan = run.plan().clone();
-    let starts_at = declared.starts_at;
     let ends_at = run.last();
+    Ok(Experiment::new(index, scenario, run, (declared.starts_at, ends_at)))
+}
 
-    // The question holds the clock too.
-    let landmarks = scenario.landmarks.iter().filter(|landmark| (starts_at + 1..ends_at).contains(&landmark.event));
-    let hold_count = landmarks.count() as u64 + 1;
-    let speed = speed_to_fit(&run, starts_at, TARGET_MICROS.saturating_sub(hold_count * TYPICAL_HOLD_MICROS));
-    Ok((Experiment { index, scenario: Rc::new(scenario), plan, starts_at, ends_at, speed }, run))
+/// The diagram draws a landmark on its process's lane, so anywhere else it needs that process's name.
+pub(crate) fn landmark_step(run: &Recording, landmark: &Annotation) -> KeyStep {
+    let label = match run.row(landmark.event).and_then(EventRow::at_process) {
+        Some(process) => format!("{}: {}", run.names().of(process), landmark.text),
+        None => capital(&landmark.text),
+    };
+    KeyStep { event: landmark.event, label }
+}
+
+impl Experiment {
+    /// The experiment that plays this run from one event to another.
+    pub(crate) fn new(index: usize, scenario: ProgramScenario, run: Recording, events: (u32, u32)) -> Experiment {
+        let (starts_at, ends_at) = events;
+        let mut steps: Vec<KeyStep> = scenario.landmarks.iter().map(|landmark| landmark_step(&run, landmark)).collect();
+        if steps.is_empty() {
+            let choice = ColumnChoice { scenario: Some(scenario.id.clone()), ..ColumnChoice::default() };
+            steps = key_steps(&run, &Outline::of(&run, &choice, ends_at), events);
+        }
+        steps.retain(|step| (starts_at + 1..=ends_at).contains(&step.event));
+        if steps.last().is_none_or(|last| last.event < ends_at) {
+            steps.push(KeyStep { event: ends_at, label: "End".to_owned() });
+        }
+
+        let plan = run.plan().clone();
+        let story = Story { start: starts_at, steps, pauses: vec![ends_at], moves: Vec::new(), recording: run };
+        Experiment {
+            index,
+            scenario: Rc::new(scenario),
+            plan,
+            starts_at,
+            ends_at,
+            story: Rc::new(story),
+            figure_speed: None,
+        }
+    }
 }
 
 /// A link holds only its run. If that is the run of an experiment, this makes it one again.
@@ -172,15 +170,10 @@ pub(super) fn recognize(player: &mut Player) {
     let section = player.playground_section();
     let found = section.experiments.iter().enumerate().find_map(|(index, declared)| {
         let scenario = scenario_of(player, declared).filter(|it| follows_plan(player.recording(), &it.plan))?;
-        let (experiment, _) = rehearse(player, index, declared, scenario).ok()?;
+        let experiment = rehearse(player, index, declared, scenario).ok()?;
         Some(Experiment { plan: player.recording().plan().clone(), ..experiment })
     });
     if let Some(live) = &mut player.live {
         live.experiment = found;
     }
-}
-
-/// Whether the countdown has run out, so that the first experiment should start.
-pub fn is_due(shown: &Shown) -> bool {
-    shown.live.as_ref().is_some_and(|live| live.countdown == Some(0))
 }

@@ -1,7 +1,7 @@
 //! The headline of a playground, which always describes the moment that the picture shows.
 //!
 //! At a narrated event, the clock holds until the sentence has been read. The sentence then stays until what it
-//! describes has changed, and the playground's question takes its place.
+//! describes has changed, and from then on the second line says when it was true.
 
 use crate::player::Player;
 use crate::scene::run_view::news::Subject;
@@ -10,42 +10,44 @@ use crate::sim::play::playground_plan;
 
 use super::clock::is_quiet;
 use super::experiment;
-use super::pace::{EASE_MICROS, speed, usual_speed};
+use super::pace::{EASE_MICROS, hold_micros, speed, usual_speed};
+use crate::model::words::counted;
 use crate::model::{ProcessId, RoleStyle, SECOND};
-use crate::player::lookup::time_of;
+use crate::player::run::playback::Stop;
+use crate::player::run_page::heading::lines::split_explanation;
 use crate::player::run_page::heading::live;
 use crate::player::run_page::heading::live::{live_text, violated_property};
 use crate::player::run_page::heading::narration::is_violated_at;
 use crate::player::run_page::picture::outline::outline_up_to;
+use crate::player::run_page::story::story;
 use crate::player::shown::Shown;
 use crate::player::state::live::{EventLabel, Experiment, Told};
 use crate::sim::{EventKind, EventRow, Plan, World, flags};
 
-/// A hold lasts this long, plus the second time for each word of the headline. These times are all real microseconds.
-const HOLD_MICROS: u64 = 1_200_000;
-const MICROS_PER_WORD: u64 = 60_000;
-/// The ending of an experiment holds the clock this much longer.
-const ENDING_MICROS: u64 = 3 * SECOND;
-/// At the usual speed, events with the same label hold the clock at most once in this much running time.
+/// At the usual speed, events with the same label hold the clock at most once in this many real microseconds of running.
 const REPEAT_MICROS: u64 = 8 * SECOND;
 /// A summary of the load doesn't hold the clock, so it waits until the headline has been up for this long.
 const SUMMARY_MICROS: u64 = 2_500_000;
 /// After a jump, the headline tells the latest narrated event among this many events.
 const LOOKBACK: u32 = 300;
 
-/// What is being played: an experiment, or else the run itself.
+/// What is being played: the question of a story, or else a free run.
 pub fn title(shown: &Shown) -> String {
-    experiment::title_and_question(shown).map_or_else(|| shown.run.title.clone(), |(title, _)| title)
+    let free_run =
+        || format!("Free run with {}", counted(shown.recording().plan().processes.into(), "process", "processes"));
+    experiment::current_question(shown).unwrap_or_else(free_run)
 }
 
 /// The headline and the second line.
 pub fn text(shown: &Shown) -> (String, String) {
-    let (headline, detail) = match told(shown) {
-        Some(told) if is_past_remark(shown) => {
+    let dated = shown.live.as_ref().and_then(|live| live.dated_headline.clone());
+    let (headline, detail) = match (told(shown), dated) {
+        (Some(told), _) if is_past_remark(shown) => {
             (told.headline.clone(), format!("At {}: {}", told.world.now(), told.detail))
         }
-        Some(told) => (told.headline.clone(), told.detail.clone()),
-        None => question(shown),
+        (Some(told), _) => (told.headline.clone(), told.detail.clone()),
+        (None, Some((headline, time))) => (headline, format!("That was at {time}.")),
+        (None, None) => opening(shown),
     };
     let is_at_rest = shown.playback.event > 0 && is_quiet(shown) && violated_property(shown).is_none();
     if is_at_rest && experiment::scripted(shown).is_none() {
@@ -58,42 +60,39 @@ pub fn told(shown: &Shown) -> Option<&Told> {
     shown.live.as_ref()?.told.as_ref()
 }
 
-pub(super) fn is_past_remark(shown: &Shown) -> bool {
+fn is_past_remark(shown: &Shown) -> bool {
     told(shown).is_some_and(|told| told.is_past_remark(shown.playback.event))
 }
 
-/// Whether a screen reader should announce the headline. A question is announced when it's asked, but not when it returns.
+/// Whether a later event has happened than the one that the headline is about.
+pub fn is_resting(shown: &Shown) -> bool {
+    told(shown).map_or(start(shown), |told| told.event) < shown.playback.event
+}
+
+/// Whether a screen reader should announce the headline. It does so when a sentence is new, but not when it's dated.
 pub fn is_news(shown: &Shown) -> bool {
     told(shown).is_some() && !is_past_remark(shown) || shown.playback.event == start(shown) || !shown.playback.playing
 }
 
 /// The event at which the run opens.
 fn start(shown: &Shown) -> u32 {
-    experiment::scripted(shown).map_or(0, |experiment| experiment.starts_at)
+    let start = experiment::current(shown).filter(|_| story(shown).is_some()).map_or(0, |it| it.starts_at);
+    if start <= shown.playback.event { start } else { 0 }
 }
 
-/// The question of the experiment or of the playground, with a second line that is true at any moment.
-fn question(shown: &Shown) -> (String, String) {
+/// The words before the first key step: the situation of a story, or the setting of a free run.
+fn opening(shown: &Shown) -> (String, String) {
     let section = shown.playground_section();
-    let or = |text: &str, other: &str| if text.is_empty() { other } else { text }.to_owned();
-    let Some(experiment) = experiment::scripted(shown) else {
-        let setting = if has_usual_settings(shown) { &section.setting } else { "" };
-        return (or(&section.question, shown.card().name), or(setting, shown.card().purpose));
+    let situation = match experiment::scripted(shown) {
+        Some(experiment) => &experiment.scenario.situation,
+        None if has_usual_settings(shown) => &section.setting,
+        None => "",
     };
-
-    let scenario = &experiment.scenario;
-    let question = experiment::question(&section, experiment.index, scenario).to_owned();
-    if shown.playback.event < experiment.ends_at {
-        // After a turning point, the situation would read as if the run had started over.
-        let played = experiment.starts_at + 1..=shown.playback.event;
-        let latest = scenario.landmarks.iter().map(|landmark| landmark.event).rfind(|event| played.contains(event));
-        let dated = |event| format!("At {}: {}", time_of(shown.recording(), event), shown.narration(event).headline);
-        return (question, latest.map_or_else(|| scenario.situation.clone(), dated));
-    }
-    (question, format!("The result at {}: {}", time_of(shown.recording(), experiment.ends_at), scenario.ending))
+    let text = [situation, shown.card().purpose, shown.card().name].into_iter().find(|text| !text.is_empty());
+    split_explanation(text.unwrap_or_default(), false)
 }
 
-/// Whether the run has the rules and the parameters that the second line of the playground's question describes.
+/// Whether the run has the rules and the parameters that the playground's setting describes.
 fn has_usual_settings(shown: &Shown) -> bool {
     let plan = shown.recording().plan();
     let usual = playground_plan(&**shown.recording().algorithm(), Plan::new(shown.card()));
@@ -105,7 +104,7 @@ pub(super) fn follow_event(player: &mut Player) -> bool {
     let event = player.playback.event;
     let Some(row) = player.recording().row(event).copied() else { return false };
     if told(player).is_some_and(|told| is_ended_by(told, &row, &player.world())) {
-        player.live.iter_mut().for_each(|live| live.told = None);
+        date_headline(player);
     }
     if !should_tell(player, event, &row) {
         return false;
@@ -113,6 +112,14 @@ pub(super) fn follow_event(player: &mut Player) -> bool {
     tell(player, event);
     hold(player);
     true
+}
+
+/// Keeps a sentence that no longer describes the picture, but says when it did.
+fn date_headline(player: &mut Player) {
+    let Some(live) = &mut player.live else { return };
+    if let Some(told) = live.told.take() {
+        live.dated_headline = Some((told.headline, told.world.now()));
+    }
 }
 
 /// Whether this later event changes something that the sentence may describe.
@@ -137,29 +144,26 @@ fn should_tell(shown: &Shown, event: u32, row: &EventRow) -> bool {
     if is_violated_at(shown, event) {
         return true;
     }
-    // The opening question stays up until the first experiment plays.
-    if live.countdown.is_some() {
-        return false;
+    if let Some(story) = story(shown) {
+        return story.has_step(event);
     }
-    if let Some(holds) = experiment::scripted(shown).and_then(|experiment| experiment::holds_at(experiment, event)) {
-        return holds || live.stops_at_news && !experiment::is_under_way(shown) && live::is_news(shown, event);
-    }
+    let holds = &shown.playback.holds;
 
     // A run that comes to rest ends on a sentence.
     let outline = outline_up_to(shown, event, event);
     let Some(news) = outline.news(event) else { return live.told.is_none() && is_quiet(shown) };
     if news.subject == Subject::Period {
-        return live.told.is_none() || live.holds.running_time >= live.holds.told_at + SUMMARY_MICROS;
+        return live.told.is_none() || holds.running_time >= holds.told_at + SUMMARY_MICROS;
     }
     let is_elected = row.has(flags::ROLE) && matches!(row.role, RoleStyle::Leader | RoleStyle::Coordinator);
-    if news.is_urgent() || is_elected || live.stops_at_news || is_quiet(shown) {
+    if news.is_urgent() || is_elected || shown.playback.stop == Some(Stop::NextKeyStep) || is_quiet(shown) {
         return true;
     }
 
     // Someone who speeds the run up wants to be interrupted less often.
     let interval = REPEAT_MICROS * (speed(shown) / usual_speed(shown.recording())).max(1);
     let label = label_of(shown, row);
-    !live.holds.latest.iter().any(|(other, at)| *other == label && live.holds.running_time < at + interval)
+    !holds.latest.iter().any(|(other, at)| *other == label && holds.running_time < at + interval)
 }
 
 fn label_of(shown: &Shown, row: &EventRow) -> EventLabel {
@@ -177,48 +181,50 @@ pub(super) fn hold(player: &mut Player) {
         return;
     }
     let event = player.playback.event;
-    let word_count = text(player).0.split_whitespace().count() as u64;
-    let is_ending = experiment::scripted(player).is_some_and(|experiment| experiment.ends_at == event);
+    let micros = hold_micros(player, &text(player).0);
     let label = player.recording().row(event).map(|row| label_of(player, row));
     let is_move = player.recording().row(event).is_some_and(|row| row.has(flags::USER));
-    let Some(holds) = player.live.as_mut().map(|live| &mut live.holds) else { return };
-    holds.left = HOLD_MICROS + word_count * MICROS_PER_WORD + if is_ending { ENDING_MICROS } else { 0 };
+    let holds = &mut player.playback.holds;
+    holds.left = micros;
     holds.ramp = EASE_MICROS;
     // Whatever follows a move is worth telling again.
     holds.latest.retain(|(other, _)| !is_move && Some(*other) != label);
     holds.latest.extend(label.map(|label| (label, holds.running_time)));
 }
 
-/// Puts this event into the headline. The start has no sentence, because it shows the question.
+/// Puts this event into the headline. The start has the opening instead.
 pub(super) fn tell(player: &mut Player, event: u32) {
     let told = (event != 0 && event != start(player)).then(|| sentence(player, event));
     if let Some(live) = &mut player.live {
         live.told = told;
-        live.holds.told_at = live.holds.running_time;
+        live.dated_headline = None;
     }
+    player.playback.holds.told_at = player.playback.holds.running_time;
 }
 
 /// Finds the headline after the playhead has jumped: the latest narrated event, if its sentence is still true.
 pub(super) fn tell_latest(player: &mut Player) {
     let now = player.playback.event;
-    let last_narrated = experiment::scripted(player).map_or(now, |experiment| now.min(experiment.ends_at));
-    tell(player, latest_news(player, last_narrated).unwrap_or(0));
+    let news = latest_news(player, now);
+    tell(player, news.unwrap_or(0));
     let world = player.world();
     let is_ended =
         |told: &Told| player.recording().rows(told.event + 1, now).any(|(_, row)| is_ended_by(told, row, &world));
-    if told(player).is_none_or(is_ended) {
+    match told(player).map(is_ended) {
+        Some(false) => {}
+        Some(true) if player.playback.playing => date_headline(player),
+        None if player.playback.playing && news.is_some() => {}
         // A picture that stands still should have the sentence that belongs to it.
-        tell(player, if player.playback.playing { 0 } else { now });
+        _ => tell(player, now),
     }
 }
 
 /// The latest event up to this one that deserves a headline, if there is a recent one.
-pub(super) fn latest_news(shown: &Shown, event: u32) -> Option<u32> {
-    let experiment = experiment::scripted(shown);
-    (start(shown).max(event.saturating_sub(LOOKBACK))..=event).rfind(|event| {
-        let holds = experiment.filter(|it| *event <= it.ends_at).and_then(|it| experiment::holds_at(it, *event));
-        holds.unwrap_or_else(|| live::is_news(shown, *event))
-    })
+pub(crate) fn latest_news(shown: &Shown, event: u32) -> Option<u32> {
+    if let Some(story) = story(shown) {
+        return Some(story.step_before(event + 1));
+    }
+    (event.saturating_sub(LOOKBACK)..=event).rfind(|event| live::is_news(shown, *event))
 }
 
 fn sentence(shown: &Shown, event: u32) -> Told {
@@ -238,7 +244,7 @@ fn sentence(shown: &Shown, event: u32) -> Told {
 
     // A scenario's annotation was written for the step's own headline.
     let mut is_remark = false;
-    if let Some(experiment) = experiment::scripted(shown).filter(|it| experiment::holds_at(it, step).is_some()) {
+    if let Some(experiment) = experiment::scripted(shown).filter(|it| step <= it.ends_at) {
         let narration = shown.narration(step);
         headline = narration.headline;
         let annotation = experiment.scenario.annotation_at(step);

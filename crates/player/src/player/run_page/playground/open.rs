@@ -5,6 +5,7 @@ use crate::sim::play::playground_plan;
 
 use super::experiment;
 use crate::catalog::{self, CatalogEntry};
+use crate::player::run::branches::UndoStack;
 use crate::player::run::script::{RestOfScript, SCRIPT_KEPT, without_rest_of_script};
 use crate::player::shown::Shown;
 use crate::player::state::live::Live;
@@ -23,6 +24,17 @@ pub(super) fn open(player: &mut Player, id: Option<&str>) {
         None => own_free_run(player),
     };
     enter(player, next);
+}
+
+/// Opens a playground with one of its experiments, or else with its free run.
+pub(super) fn open_story(player: &mut Player, id: Option<&str>, index: usize) {
+    let opened = player.run.opened;
+    open(player, id);
+    if player.run.opened != opened && !player.playground_section().experiments.is_empty() {
+        experiment::start(player, index);
+        // The user hasn't seen the free run, so there is nothing to go back to.
+        player.undo_stack = UndoStack::default();
+    }
 }
 
 fn free_run(entry: &'static CatalogEntry, plan: Plan) -> Shown {
@@ -60,13 +72,7 @@ pub(super) fn start_again(player: &mut Player) {
     if let Some(experiment) = experiment::current(player).cloned() {
         let plan = Plan { script: experiment.plan.script.clone(), ..settings.clone() };
         if plan == *experiment.plan {
-            experiment::start(player, experiment.index);
-            player
-                .live
-                .iter_mut()
-                .flat_map(|live| &mut live.experiment)
-                .for_each(|again| again.speed = experiment.speed);
-            return;
+            return experiment::start(player, experiment.index);
         }
 
         // With other settings, the script still applies unless it names a process that is gone.
@@ -96,7 +102,7 @@ pub(super) fn switch_to(player: &mut Player, mut next: Shown) {
     next.pins = player.pins.for_processes(next.recording().plan().processes);
     next.view.looks.stamp = player.view.looks.stamp;
     player.replace_run_with_undo(next);
-    player.playback.playing = true;
+    player.playback.playing = !player.view.reduces_motion;
 }
 
 fn enter(player: &mut Player, mut next: Shown) {
@@ -107,5 +113,5 @@ fn enter(player: &mut Player, mut next: Shown) {
     player.open_run(next);
     player.show_run_alone();
     player.view.hides_future = false;
-    player.playback.playing = true;
+    player.playback.playing = !player.view.reduces_motion;
 }

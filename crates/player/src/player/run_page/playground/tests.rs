@@ -25,6 +25,10 @@ use crate::scene::input::scene_input::Selection;
 use crate::sim::Action;
 
 const FRAME_MICROS: u64 = 50_000;
+/// The indexes of three speeds.
+const TWO_TIMES: usize = 3;
+const FOUR_TIMES: usize = 4;
+const REAL_TIME: usize = 6;
 
 fn playground(algorithm: &str) -> Player {
     let mut player = Player::from(Shown::landing());
@@ -38,13 +42,20 @@ fn play(player: &mut Player, message: PlayMessage) {
 
 /// Lets the clock run for one frame, as if the user had clicked to end any hold.
 fn run_frame(player: &mut Player) {
-    player.live.iter_mut().for_each(|live| (live.holds.left, live.holds.ramp) = (0, 0));
+    (player.playback.holds.left, player.playback.holds.ramp) = (0, 0);
     player.run_clock(FRAME_MICROS);
 }
 
 /// Lets the clock run for this long, not counting its holds.
 fn run_for(player: &mut Player, seconds: u64) {
     (0..seconds * SECOND / FRAME_MICROS).for_each(|_| run_frame(player));
+}
+
+/// Lets the clock run up to this simulated time, ms.
+fn run_to(player: &mut Player, millis: u64) {
+    while now(player) < Time(1_000 * millis) {
+        run_frame(player);
+    }
 }
 
 fn leaders(player: &Player) -> Vec<ProcessId> {
@@ -151,15 +162,15 @@ fn every_playground_accepts_its_buttons_and_its_link_gives_the_same_run() {
 #[test]
 fn the_run_is_the_same_at_every_speed() {
     let (mut slow, mut fast) = (playground("raft"), playground("raft"));
-    play(&mut slow, PlayMessage::SetSpeed(50_000));
-    play(&mut fast, PlayMessage::SetSpeed(SECOND));
+    slow.handle(PlaybackMessage::SetSpeed(FOUR_TIMES));
+    fast.handle(PlaybackMessage::SetSpeed(REAL_TIME));
     run_for(&mut slow, 20);
     run_for(&mut fast, 3);
     assert!(fast.playback.event > slow.playback.event && slow.playback.event > 20);
     assert_eq!(fast.recording().world_at(slow.playback.event).digest(), slow.world().digest());
-    let before = now(&slow);
-    run_for(&mut slow, 1);
-    assert_eq!(now(&slow).since(before), 50_000);
+    let before = now(&fast);
+    run_for(&mut fast, 1);
+    assert_eq!(now(&fast).since(before), SECOND);
 }
 
 #[test]
@@ -319,7 +330,7 @@ fn a_request_that_no_process_accepts_yet_waits_until_one_does() {
         assert_eq!(player.live.as_ref().is_some_and(|live| live.awaits_request), is_sent);
     }
     // Even a frame with many events ends at the one that frees the client.
-    assert!((0..20).any(|_| player.run_clock(60 * SECOND) && clock::is_request_due(&player)));
+    assert!((0..20).any(|_| player.run_clock(60 * SECOND).has_news && clock::is_request_due(&player)));
     press(&mut player);
     assert!(matches!(player.recording().act(player.playback.event), Some(Action::Request { .. })));
     assert!(!clock::is_request_due(&player));
@@ -328,12 +339,12 @@ fn a_request_that_no_process_accepts_yet_waits_until_one_does() {
 #[test]
 fn every_new_leader_gets_a_headline_although_other_news_follows_at_once() {
     let mut player = raft();
-    play(&mut player, PlayMessage::SetSpeed(200_000));
+    player.handle(PlaybackMessage::SetSpeed(TWO_TIMES));
     play(&mut player, PlayMessage::Press(PlayButton::AutomaticRequests));
     for _ in 0..3 {
         play(&mut player, PlayMessage::Press(PlayButton::CrashOrRestart));
         let mut told = Vec::new();
-        for _ in 0..12 * SECOND / FRAME_MICROS {
+        for _ in 0..40 * SECOND / FRAME_MICROS {
             run_frame(&mut player);
             told.push(headline(&player));
         }
@@ -477,7 +488,7 @@ fn a_playground_stops_at_its_limit() {
     let mut player = playground("heartbeat-fd");
     player.record_to(LAST_LIVE_EVENT - 10);
     play(&mut player, PlayMessage::GoLive);
-    play(&mut player, PlayMessage::SetSpeed(10 * SECOND));
+    player.handle(PlaybackMessage::SetSpeed(REAL_TIME));
     run_for(&mut player, 5);
     assert_eq!((player.playback.event, player.playback.playing), (LAST_LIVE_EVENT, false));
     assert!(clock::is_full(&player) && player.feedback.notice.as_ref().is_some_and(|it| it.text.contains("100,000")));

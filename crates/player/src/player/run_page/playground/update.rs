@@ -4,11 +4,10 @@ use crate::player::{Player, PlayerInput};
 use crate::scene::words::moves::is_wait;
 
 use super::buttons::{button, can_await_request};
-use super::clock::{end_hold, move_to, set_waited};
+use super::clock::{end_hold, move_to};
 use super::experiment;
-use super::headline::{hold, latest_news, tell, tell_latest, told};
-use super::open::{continue_run, leave_experiment, open, start_again};
-use super::pace::{LIVE_SPEEDS, speed, speed_index};
+use super::headline::{hold, tell, tell_latest, told};
+use super::open::{continue_run, leave_experiment, open, open_story, start_again};
 use crate::model::Time;
 use crate::player::interfere::act::update_act;
 use crate::player::lookup::time_of;
@@ -21,6 +20,7 @@ use crate::sim::World;
 pub(crate) fn update_playground(player: &mut Player, message: PlayMessage) {
     match message {
         PlayMessage::Open(id) => open(player, id.as_deref()),
+        PlayMessage::OpenStory(id, index) => open_story(player, id.as_deref(), index),
         PlayMessage::Continue => continue_run(player),
         _ if player.live.is_none() => player.refuse("That only works in a playground.".to_owned()),
         _ if !player.is_live() => {
@@ -34,18 +34,6 @@ pub(crate) fn update_playground(player: &mut Player, message: PlayMessage) {
         PlayMessage::LeaveExperiment => leave_experiment(player),
         PlayMessage::SeekTime(micros) => seek_time(player, Time(micros)),
         PlayMessage::GoLive => (player.playback.event, player.playback.playing) = (player.recording().last(), true),
-        PlayMessage::NextNews => {
-            player.playback.playing = true;
-            player.live.iter_mut().for_each(|live| live.stops_at_news = true);
-            end_hold(player);
-        }
-        PlayMessage::PreviousNews => {
-            let before = player.playback.event.saturating_sub(1);
-            let key_event = player.recording().interesting().iter().copied().rfind(|event| *event <= before);
-            player.seek(latest_news(player, before).or(key_event).unwrap_or(0));
-            set_waited(player, 0);
-        }
-        PlayMessage::SetSpeed(speed) => set_speed(player, speed),
         PlayMessage::HoldTarget(holds) => {
             let held = holds.then(|| target(player));
             player.live.iter_mut().for_each(|live| live.held_target = held);
@@ -62,32 +50,28 @@ pub(crate) fn intercept(player: &mut Player, message: &PlayerInput) -> bool {
         PlayerInput::Playback(PlaybackMessage::Start | PlaybackMessage::Seek(_) | PlaybackMessage::Step(..0))
     ) {
         // Going back must have an effect even if it ends at the current event.
-        set_waited(player, 0);
+        player.playback.waited = 0;
     }
     if matches!(message, PlayerInput::Select(SelectionMessage::Select(_))) {
         end_hold(player);
     }
     match message {
         PlayerInput::Playback(PlaybackMessage::TogglePlay) => {
-            player.playback.playing = !player.playback.playing;
-            player.live.iter_mut().for_each(|live| live.stops_at_news = false);
-            end_hold(player);
+            player.update_playback(PlaybackMessage::TogglePlay);
             // A picture that stands still should have the sentence that belongs to it.
             if !player.playback.playing && told(player).is_none() {
                 let event = player.playback.event;
                 tell(player, event);
             }
         }
-        PlayerInput::Playback(PlaybackMessage::Faster) => {
-            let faster = LIVE_SPEEDS.into_iter().find(|other| *other > speed(player));
-            set_speed(player, faster.unwrap_or(u64::MAX));
-        }
-        PlayerInput::Playback(PlaybackMessage::Slower) => {
-            set_speed(player, LIVE_SPEEDS[speed_index(player).saturating_sub(1)]);
+        PlayerInput::Playback(PlaybackMessage::Replay) => {
+            player.replay();
+            // Even at the start, the first sentence gets its hold again.
+            player.live.iter_mut().for_each(|live| live.position = None);
         }
         PlayerInput::Playback(PlaybackMessage::Newest) => update_playground(player, PlayMessage::GoLive),
         PlayerInput::Playback(PlaybackMessage::Step(steps)) => {
-            player.step(*steps);
+            player.update_playback(PlaybackMessage::Step(*steps));
             if is_wait(player.recording(), player.playback.event) {
                 player.step(steps.signum());
             }
@@ -96,7 +80,7 @@ pub(crate) fn intercept(player: &mut Player, message: &PlayerInput) -> bool {
             press(player, PlayButton::CrashOrRestart);
         }
         PlayerInput::Act(ActMessage::Quick(QuickAction::Kill)) if is_unaimed => {
-            press(player, PlayButton::CrashOrRestart);
+            press(player, PlayButton::Crash);
         }
         PlayerInput::Act(ActMessage::Quick(QuickAction::Isolate)) if is_unaimed => {
             press(player, PlayButton::PartitionOrHeal);
@@ -114,15 +98,13 @@ pub(crate) fn intercept(player: &mut Player, message: &PlayerInput) -> bool {
 pub(crate) fn follow(player: &mut Player, tells_step: bool) {
     let is_live = player.is_live();
     let position @ (_, event) = (player.run.branch, player.playback.event);
-    let may_count_down = is_live && player.playback.playing && player.view.presenting.is_none();
     let Some(live) = &mut player.live else { return };
     let is_new = live.position.is_none();
     let has_moved = live.position != Some(position);
     let becomes_live = !std::mem::replace(&mut live.ends_at_edge, is_live) && is_live;
 
-    // A request that waits, and the countdown, belong to the moment at which they began.
+    // A request that waits belongs to the moment at which it began.
     live.awaits_request &= live.position.is_some_and(|(branch, earlier)| branch == position.0 && earlier <= event);
-    live.countdown = live.countdown.filter(|_| may_count_down && !has_moved);
     if !is_live || !(has_moved || becomes_live) {
         return;
     }
@@ -137,7 +119,7 @@ pub(crate) fn follow(player: &mut Player, tells_step: bool) {
     }
 
     // Find the words for the new moment, and leave time to read them if they are about this very event.
-    player.playback.playing &= !is_violated_at(player, event);
+    player.playback.playing &= !is_violated_at(player, event) || experiment::is_under_way(player);
     end_hold(player);
     if tells_step {
         tell(player, event);
@@ -145,7 +127,11 @@ pub(crate) fn follow(player: &mut Player, tells_step: bool) {
         tell_latest(player);
     }
     let is_at_start = experiment::scripted(player).is_some_and(|experiment| experiment.starts_at == event);
-    if player.playback.playing && (is_at_start || told(player).is_some_and(|told| told.event == event)) {
+    let is_on_its_way = player.playback.stop.is_some();
+    if player.playback.playing
+        && !is_on_its_way
+        && (is_at_start || told(player).is_some_and(|told| told.event == event))
+    {
         hold(player);
     }
 }
@@ -177,16 +163,7 @@ fn seek_time(player: &mut Player, time: Time) {
     let event = if time == Time::ZERO { 0 } else { player.recording().last_event_before(time.after(1)) };
     player.seek(event);
     follow(player, false);
-    set_waited(player, time.since(time_of(player.recording(), event)));
-}
-
-fn set_speed(player: &mut Player, speed: u64) {
-    let speed = speed.clamp(LIVE_SPEEDS[0], LIVE_SPEEDS[LIVE_SPEEDS.len() - 1]);
-    let Some(live) = &mut player.live else { return };
-    match &mut live.experiment {
-        Some(experiment) => experiment.speed = speed,
-        None => live.chosen_speed = Some(speed),
-    }
+    player.playback.waited = time.since(time_of(player.recording(), event));
 }
 
 fn press(player: &mut Player, pressed: PlayButton) {

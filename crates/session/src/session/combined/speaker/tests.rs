@@ -77,7 +77,7 @@ fn a_change_that_the_speaker_made_survives_a_reload() {
 }
 
 #[test]
-fn the_remote_control_stays_in_a_step_that_the_speaker_has_changed() {
+fn the_remote_control_follows_a_step_that_the_speaker_has_changed_to_its_ending() {
     let step = |session: &Session| session.workspace.lectures.lecture_progress().map(|(number, _)| number);
     let crash = ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(0) }));
     for is_playground in [false, true] {
@@ -87,11 +87,22 @@ fn the_remote_control_stays_in_a_step_that_the_speaker_has_changed() {
             session.handle(PlayMessage::Continue);
         }
         session.handle(crash.clone());
-        for key in [PresentMessage::On, PresentMessage::Back] {
-            (0..30).for_each(|_| session.handle(key.clone()));
-            assert_eq!((step(&session), session.recording().decisions().len()), (Some(2), 1));
+        (0..30).for_each(|_| session.handle(PresentMessage::Back));
+        assert_eq!((step(&session), session.recording().decisions().len()), (Some(2), 1));
+
+        // A free run has no ending, so the remote stays in it.
+        let end = if is_playground { 400 } else { session.story_end() };
+        for _ in 0..30 {
+            if session.playback.event < end {
+                session.handle(PresentMessage::On);
+                assert_eq!((step(&session), session.recording().decisions().len()), (Some(2), 1));
+            }
         }
-        session.handle(Input::Speaker(SpeakerMessage::NextStep));
+        session.handle(if is_playground {
+            Input::Speaker(SpeakerMessage::NextStep)
+        } else {
+            PresentMessage::On.into()
+        });
         assert_eq!(step(&session), Some(3));
     }
     let mut session = from_step(CONSENSUS, 2);

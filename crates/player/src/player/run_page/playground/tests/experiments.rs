@@ -6,6 +6,7 @@ use crate::sim::play::experiment_plan;
 use super::super::{experiment, headline};
 use super::*;
 use crate::document::scenario_errors;
+use crate::player::run_page::footer::stories::story_list;
 use crate::scene::run_view::options::Picture;
 use crate::sim::PropertyStatus;
 
@@ -26,7 +27,7 @@ scenario lost "A greeting is lost":
 fn watch_to_ending(player: &mut Player) -> u64 {
     let ends_at = experiment::current(player).unwrap_or_else(|| panic!("{}", notice(player))).ends_at;
     let mut watched = 0;
-    while player.playback.event < ends_at && watched < 60 * SECOND {
+    while player.playback.event < ends_at && watched < 180 * SECOND {
         player.run_clock(FRAME_MICROS);
         watched += FRAME_MICROS;
     }
@@ -63,28 +64,27 @@ fn fault_of_experiment(player: &mut Player, index: usize) -> Option<String> {
 
     // A scenario may name an ending that comes before its violation.
     let expects_violation = scenario.declared.expected_violation().is_some();
-    let limit = if index == 0 { 15 } else { 30 };
     if !is_at_ending || !is_same_run {
         Some(format!("it stops at event {event}, which isn't its scenario's ending"))
     } else if headline(player) != scenario.declared.ending {
         Some(format!("it ends on “{}”", headline(player)))
     } else if is_violated != expects_violation && (is_violated || scenario.declared.stated_ending().is_none()) {
         Some(format!("at its ending, a property is {}violated", if is_violated { "" } else { "not " }))
-    } else if watched > limit * SECOND {
-        Some(format!("it takes {} ms", watched / 1_000))
+    } else if player.playback.playing {
+        Some(format!("it still plays after {} ms", watched / 1_000))
     } else {
         None
     }
 }
 
 #[test]
-fn every_experiment_ends_on_its_outcome_and_the_first_one_within_15_seconds() {
+fn every_experiment_ends_on_its_outcome_and_pauses_there() {
     let mut faults = Vec::new();
     for entry in catalog::loaded() {
         let (id, mut player) = (entry.card.id, playground(entry.card.id));
         let section = player.playground_section();
         assert!((2..=3).contains(&section.experiments.len()), "{id} needs two or three experiments");
-        assert!(!section.setting.is_empty() && headline(&player) == section.question, "{id} needs a question");
+        assert!(!section.setting.is_empty() && !section.question.is_empty(), "{id} needs a question");
         for index in 0..section.experiments.len() {
             play(&mut player, PlayMessage::Try(None));
             faults.extend(fault_of_experiment(&mut player, index).map(|fault| format!("{id} {}: {fault}", index + 1)));
@@ -99,13 +99,13 @@ fn every_experiment_ends_on_its_outcome_and_the_first_one_within_15_seconds() {
 }
 
 #[test]
-fn an_experiment_holds_at_its_landmarks_and_then_keeps_its_result_while_the_run_goes_on() {
+fn an_experiment_holds_at_its_landmarks_and_then_keeps_its_result() {
     let mut player = trying("raft", 0);
     let started = experiment::current(&player).unwrap().clone();
     let mut lines = Vec::new();
-    for _ in 0..40 * SECOND / FRAME_MICROS {
+    for _ in 0..60 * SECOND / FRAME_MICROS {
         lines.extend(headline::told(&player).map(|told| (told.event, told.detail.clone())));
-        assert!(player.playback.event == started.ends_at || !headline::text(&player).1.is_empty());
+        assert!(!headline(&player).is_empty());
         player.run_clock(FRAME_MICROS);
     }
     lines.dedup();
@@ -114,9 +114,8 @@ fn an_experiment_holds_at_its_landmarks_and_then_keeps_its_result_while_the_run_
     assert!(lines.iter().map(|(event, _)| *event).eq(on_the_way.chain([started.ends_at])), "{lines:#?}");
     assert_eq!(Some(lines[0].1.as_str()), started.scenario.annotation_at(lines[0].0));
 
-    assert!(player.playback.playing && player.playback.event > started.ends_at);
-    let (question, detail) = headline::text(&player);
-    assert!(question.ends_with(&started.scenario.ending) || detail.ends_with(&started.scenario.ending), "{detail}");
+    assert_eq!((player.playback.playing, player.playback.event), (false, started.ends_at));
+    assert_eq!(headline(&player), started.scenario.ending);
 }
 
 #[test]
@@ -124,6 +123,7 @@ fn a_protocol_that_runs_once_can_run_again_after_an_experiment() {
     for (id, index) in [("paxos", 0), ("three-phase-commit", 2), ("bracha-broadcast", 1)] {
         let mut player = trying(id, index);
         watch_to_ending(&mut player);
+        player.handle(PlaybackMessage::TogglePlay);
         run_for(&mut player, 30);
         assert!(button(&player, PlayButton::MainRequest).is_some(), "{id}");
     }
@@ -217,21 +217,6 @@ fn the_link_of_an_experiment_plays_on_to_its_ending() {
     assert_eq!(headline(&other), experiment::current(&player).unwrap().scenario.ending);
 }
 
-#[test]
-fn the_countdown_takes_four_seconds_and_ends_with_a_move_or_a_pause() {
-    let is_due_after = |seconds: u64, act: fn(&mut Player)| {
-        let mut player = playground("two-phase-commit");
-        player.count_down_to_experiment();
-        act(&mut player);
-        run_for(&mut player, seconds);
-        experiment::is_due(&player)
-    };
-    assert!(is_due_after(4, |_| {}) && !is_due_after(3, |_| {}));
-    assert!(!is_due_after(9, |player| play(player, PlayMessage::HoldTarget(true))));
-    assert!(!is_due_after(9, |player| play(player, PlayMessage::Press(PlayButton::CrashOrRestart))));
-    assert!(!is_due_after(9, |player| (0..2).for_each(|_| player.handle(PlaybackMessage::TogglePlay))));
-}
-
 fn own_playground(section: &str) -> Player {
     let mut player = Player::from(Shown::landing());
     player.handle(RunMessage::Open(format!("{PROGRAM}{section}")));
@@ -243,9 +228,11 @@ fn own_playground(section: &str) -> Player {
 fn your_own_program_has_a_question_an_opening_picture_and_experiments() {
     let mut player =
         own_playground("playground:\n    question \"Who hears A?\"\n    open timeline\n    try \"Lose it\": lost\n");
-    assert_eq!((headline(&player).as_str(), player.picture()), ("Who hears A?", Picture::Timeline));
-    assert_eq!(experiment::labels_and_questions(&player)[..], [("Lose it".to_owned(), "Who hears A?".to_owned())]);
+    assert_eq!(player.picture(), Picture::Timeline);
+    let stories = story_list(&player);
+    assert!(matches!(&stories[..], [story] if story.title == "Lose it" && story.question == "Who hears A?"));
     play(&mut player, PlayMessage::Try(None));
+    assert_eq!([headline::title(&player), headline(&player)], ["Who hears A?", "A greets the others."]);
     watch_to_ending(&mut player);
     assert_eq!(headline(&player), "B never hears from A.");
 

@@ -5,7 +5,7 @@ use crate::scene::run_view::table::model::{StateTable, state_table};
 use super::super::assumptions::broken_assumption;
 use super::*;
 use crate::faults::When;
-use crate::player::run_page::heading::parameters::playground_steppers;
+use crate::player::run_page::heading::parameters::parameters_text;
 use crate::player::run_page::picture::outline::outline;
 use crate::sim::Plan;
 
@@ -44,7 +44,7 @@ fn a_property_that_comes_true_is_told_by_a_step() {
 #[test]
 fn a_restart_says_what_was_lost_and_then_that_the_replicas_differ() {
     let mut player = playground("crdt-rga");
-    run_for(&mut player, 8);
+    run_to(&mut player, 80);
     after(&mut player, PlayButton::CrashOrRestart, 1);
     let lines = after(&mut player, PlayButton::CrashOrRestart, 20);
     assert_says(&lines[..1], "restarts after losing");
@@ -136,9 +136,9 @@ fn a_follower_isnt_blamed_while_its_leader_lacks_a_quorum() {
 #[test]
 fn the_last_step_isnt_blamed_for_a_deadlock() {
     let mut player = playground("ricart-agrawala");
-    run_for(&mut player, 3);
+    run_to(&mut player, 30);
     choose(&mut player, Selection::Process(ProcessId(0)), "Crash A");
-    run_for(&mut player, 8);
+    run_to(&mut player, 110);
     assert_says(
         &after(&mut player, PlayButton::CrashOrRestart, 10),
         "Nothing else will happen, so “every request is granted” is violated",
@@ -219,18 +219,16 @@ fn a_headline_about_different_logs_gives_way_once_they_are_repaired() {
 
     // Once the follower has the entry again, the sentence is no longer true.
     watch_until(&mut player, |player| column(player, "log")[follower.index()].contains("x=1"));
-    assert!(!headline(&player).contains("logs differ"), "{}", headline(&player));
+    let (said, detail) = super::super::headline::text(&player);
+    assert!(!said.contains("logs differ") || detail.starts_with("That was at"), "{said}");
 }
 
 #[test]
 fn a_write_reaches_three_replicas_after_the_read_quorum_was_changed() {
     let mut player = playground("dynamo-quorum");
-    let read_quorum = |player: &Player| {
-        playground_steppers(player).1.into_iter().find(|stepper| stepper.name == "Read quorum").expect("a stepper")
-    };
     run_for(&mut player, 3);
-    player.handle(read_quorum(&player).decrease.expect("it can be 1"));
-    assert_eq!(read_quorum(&player).text, "R = 1");
+    player.handle(RunMessage::Configure(SetupMessage::Parameter("read-quorum".to_owned(), 1)));
+    assert!(parameters_text(&player).contains("R = 1"), "{}", parameters_text(&player));
 
     // The headline names the value, which then spreads through the table.
     play(&mut player, PlayMessage::Press(PlayButton::MainRequest));

@@ -7,7 +7,7 @@ use super::*;
 use crate::model::digest_of;
 
 fn is_holding(player: &Player) -> bool {
-    player.live.as_ref().unwrap().holds.left > 0
+    player.playback.holds.left > 0
 }
 
 fn run_until(player: &mut Player, is_done: impl Fn(&Player) -> bool) {
@@ -71,8 +71,8 @@ fn the_clock_eases_into_a_hold_that_lasts_as_long_as_the_sentence_takes_to_read(
     assert!(2 * late < early, "{steps:?}");
 
     let (held_at, words) = (now(&player), headline(&player).split(' ').count() as u64);
-    let frames = (0..).take_while(|_| !player.run_clock(frame) && now(&player) == held_at).count() as u64;
-    assert_eq!(frames * frame, 1_200_000 + 60_000 * words);
+    let frames = (0..).take_while(|_| !player.run_clock(frame).has_news && now(&player) == held_at).count() as u64;
+    assert_eq!(frames, (SECOND + 250_000 * words) / frame);
     assert!(now(&player).since(held_at) < 100, "it starts again slowly");
 }
 
@@ -87,15 +87,15 @@ fn a_click_ends_the_hold() {
 }
 
 #[test]
-fn a_sentence_gives_way_to_the_question_when_its_process_changes_and_pausing_tells_the_step() {
+fn a_sentence_gets_its_time_when_its_process_changes_and_pausing_tells_the_step() {
     let mut player = playground("raft");
-    let question = player.playground_section().question.clone();
-    assert!(question.ends_with('?') && headline(&player) == question);
+    assert!(player.playground_section().setting.starts_with(&headline(&player)));
     run_until(&mut player, is_holding);
     let candidate = told(&player).unwrap().process;
+    let dated = (headline(&player), format!("That was at {}.", player.world().now()));
     run_until(&mut player, |player| told(player).is_none());
     assert_eq!(player.recording().row(player.playback.event).unwrap().at_process(), candidate);
-    assert_eq!(headline(&player), question);
+    assert_eq!(super::super::headline::text(&player), dated);
 
     player.handle(PlaybackMessage::TogglePlay);
     assert_eq!(headline(&player), player.narration(player.playback.event).headline);
@@ -106,9 +106,12 @@ fn events_of_one_kind_hold_the_clock_once_in_eight_seconds() {
     let mut player = playground("ricart-agrawala");
     player.handle(ActMessage::Action(super::super::buttons::request_every(&player, 20).unwrap()));
     let mut held_at = Vec::new();
-    for _ in 0..900 {
-        if player.run_clock(SECOND / 10) && is_holding(&player) && headline(&player).contains("enters the critical") {
-            held_at.push(player.live.as_ref().unwrap().holds.running_time);
+    for _ in 0..1_800 {
+        if player.run_clock(SECOND / 10).has_news
+            && is_holding(&player)
+            && headline(&player).contains("enters the critical")
+        {
+            held_at.push(player.playback.holds.running_time);
         }
     }
     let rows = player.recording().rows(0, player.playback.event);

@@ -1,4 +1,4 @@
-//! The scrubber of a playground: a slider over a drawing of the run's key events and faults.
+//! The track of a free run: a slider over a drawing of the run's key events and faults.
 
 use yew::prelude::*;
 

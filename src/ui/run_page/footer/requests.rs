@@ -1,16 +1,14 @@
-//! The contents of a playground's two menus: its experiments and requests, and its rules.
+//! The menu beside a playground's main request: the other requests, and the automatic ones.
 
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
-use super::footer::{MORE_MENU_ID, press};
-use crate::model::{ProcessId, Variant};
-use crate::player::labels::rule_name;
-use crate::player::message::{ActMessage, PlayButton, PlayMessage, SelectionMessage, Tool};
+use super::moves::{REQUESTS_ID, press};
+use crate::model::ProcessId;
+use crate::player::message::{ActMessage, PlayButton, SelectionMessage};
 use crate::player::run_page::menus::choices::MenuChoice;
 use crate::player::run_page::menus::requests::request_choices;
 use crate::player::run_page::playground::buttons::{INTERVALS_MS, request_every, requesters};
-use crate::player::run_page::playground::experiment;
 use crate::player::{PlayerInput, Shown};
 use crate::scene::input::scene_input::Selection;
 use crate::session::Input;
@@ -24,43 +22,7 @@ use crate::ui::widgets::cached::cached;
 use crate::ui::widgets::icon::sized_icon;
 use crate::ui::widgets::menu;
 
-/// What the menu beside the main button lists.
-pub fn more_menu(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let has_experiments = experiment::next_index(shown).is_some();
-    let has_requests = !shown.recording().algorithm().offers().is_empty();
-    html! {
-        <div class="foot-list what-if-list">
-            if has_experiments { { experiments(shown, dispatch) } }
-            if has_experiments && has_requests { <b>{ "Or do it yourself" }</b> }
-            if has_requests { { requests(shown, dispatch) } }
-        </div>
-    }
-}
-
-fn experiments(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let current = experiment::current(shown).map(|experiment| experiment.index);
-    let item = |(index, (label, question)): (usize, &(String, String))| {
-        html! {
-            <li><button type="button" aria-current={(current == Some(index)).then_some("true")}
-                onclick={on_click_send(dispatch, PlayMessage::Try(Some(index)))}>
-                <i aria-hidden="true">{ index + 1 }</i><span>{ label.clone() }{ " " }<small>{ question.clone() }</small></span>
-            </button></li>
-        }
-    };
-    html! {
-        <>
-            <b>{ "Try this" }</b>
-            <ul class="play-experiments" onclick={|event: MouseEvent| menu::close_enclosing(&event)}>
-                { for experiment::labels_and_questions(shown).iter().enumerate().map(item) }
-                if current.is_some() {
-                    <li><button type="button" onclick={on_click_send(dispatch, PlayMessage::LeaveExperiment)}>{ "Leave the experiment" }</button></li>
-                }
-            </ul>
-        </>
-    }
-}
-
-fn requests(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+pub fn request_list(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let request = |process: ProcessId, choice: MenuChoice| {
         let PlayerInput::Act(ActMessage::Action(Action::Request { offer, .. })) = choice.message else {
             return None;
@@ -80,7 +42,7 @@ fn requests(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     });
     let interval_ms = shown.world().automatic_requests().map(|(_, interval_ms)| interval_ms);
     html! {
-        <>
+        <div class="foot-list what-if-list">
             <ul class="play-requests" onclick={|event: MouseEvent| menu::close_enclosing(&event)}>
                 { rows.collect::<Html>() }
             </ul>
@@ -89,7 +51,7 @@ fn requests(shown: &Shown, dispatch: &Callback<Input>) -> Html {
                 <input type="checkbox" checked={interval_ms.is_some()} onclick={press(PlayButton::AutomaticRequests, dispatch)} />{ "Automatic requests" }
             </label>
             if let Some(interval_ms) = interval_ms { { interval_slider(shown, interval_ms, dispatch) } }
-        </>
+        </div>
     }
 }
 
@@ -99,7 +61,7 @@ fn edit_button(process: ProcessId, offer: u8, request: &str, dispatch: &Callback
         // That menu isn't in the page yet.
         let enter_menu = move || {
             _ = browser::focus(&field_id(offer, 0)) || browser::focus(POPOVER_ID);
-            note_opener(MORE_MENU_ID);
+            note_opener(REQUESTS_ID);
         };
         Timeout::new(0, enter_menu).forget();
         SelectionMessage::Select(Selection::Process(process)).into()
@@ -129,34 +91,5 @@ fn draw_interval_slider(
             <input type="range" aria-label="Interval" aria-valuetext={text} max={(INTERVALS_MS.len() - 1).to_string()}
                 value={index.to_string()} onchange={move |event| _ = onchange.emit(event)} />
         </label>
-    }
-}
-
-/// What the menu *Rules* lists.
-pub fn rules_menu(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let rule = |variant: &Variant| {
-        let onclick = on_click_send(dispatch, shown.toggle_variant_message(variant.id));
-        html! {
-            <label class="play-switch" title={format!("{} Without this rule: {}", variant.rule, variant.instead)}>
-                <input type="checkbox" checked={!shown.has_variant(variant.id)} {onclick} />{ rule_name(shown, variant) }
-            </label>
-        }
-    };
-    let rules = shown
-        .run
-        .entry
-        .card
-        .variants
-        .iter()
-        .filter(|rule| shown.has_variant(rule.id) || shown.idle_variant(rule.id).is_none());
-    let all_settings = on_click_send(dispatch, PlayerInput::Tool(Tool::Settings));
-    html! {
-        <div class="foot-list what-if-list">
-            <p>{ "When you change a rule or a setting, the run starts again and replays your moves." }</p>
-            { for rules.map(rule) }
-            <ul onclick={|event: MouseEvent| menu::close_enclosing(&event)}>
-                <li><button type="button" onclick={all_settings}>{ "Show all settings" }</button></li>
-            </ul>
-        </div>
     }
 }

@@ -1,0 +1,119 @@
+//! The key steps of the shown run, which the bar draws as its track and the clock holds or pauses at.
+
+use std::rc::Rc;
+
+use crate::scene::run_view::key_steps::{KeyStep, key_steps};
+
+use crate::player::cache::Cache;
+use crate::player::run_page::footer::stops::{opening_step, timeline};
+use crate::player::run_page::picture::outline::outline;
+use crate::player::run_page::playground::experiment;
+use crate::player::shown::Shown;
+use crate::player::state::question::Phase;
+use crate::trace::Recording;
+
+/// A run with a start, key steps, and an ending.
+pub struct Story {
+    pub start: u32,
+    /// The key steps after the start, in order.
+    pub steps: Vec<KeyStep>,
+    /// The key steps at which the clock pauses, such as the ending. At the others, it only holds.
+    pub pauses: Vec<u32>,
+    /// The key steps that are the user's own moves.
+    pub moves: Vec<u32>,
+    /// The run up to the last key step, because a playground records no further than it has shown.
+    pub(crate) recording: Recording,
+}
+
+impl Story {
+    pub fn end(&self) -> u32 {
+        self.steps.last().map_or(self.start, |step| step.event)
+    }
+
+    pub fn has_step(&self, event: u32) -> bool {
+        self.steps.iter().any(|step| step.event == event)
+    }
+
+    pub fn step_after(&self, event: u32) -> Option<u32> {
+        self.steps.iter().map(|step| step.event).find(|step| *step > event)
+    }
+
+    /// The last key step before this event, or else the start.
+    pub fn step_before(&self, event: u32) -> u32 {
+        let start = if self.start < event { self.start } else { 0 };
+        self.steps.iter().map(|step| step.event).rfind(|step| *step < event).unwrap_or(start)
+    }
+}
+
+/// Everything that the story of a run outside a playground depends on.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Key {
+    branch: usize,
+    event: u32,
+    recorded: u32,
+    decisions: usize,
+    limit: Option<u32>,
+    is_watched: bool,
+    has_goal: bool,
+}
+
+pub(crate) type StoryCache = Cache<Key, Story>;
+
+/// The story of the shown run. A free run has none, and neither has the whole run behind one process's view.
+pub fn story(shown: &Shown) -> Option<Rc<Story>> {
+    if shown.is_live() {
+        let story = experiment::scripted(shown)?.story.clone();
+        return (shown.playback.event <= story.end()).then_some(story);
+    }
+    if shown.lens.process.is_some() && shown.lens.viewpoint().is_none() {
+        return None;
+    }
+    let key = Key {
+        branch: shown.run.branch,
+        event: shown.playback.event,
+        recorded: shown.recording().len(),
+        decisions: shown.recording().decisions().len(),
+        limit: shown.reveal_limit(),
+        is_watched: shown.is_watched(),
+        has_goal: shown.has_goal(),
+    };
+    Some(shown.caches.story.get_or_compute(key, || if shown.is_watched() { watched(shown) } else { so_far(shown) }))
+}
+
+/// Whether the playhead is at a story's ending, or has gone past it.
+pub fn is_over(shown: &Shown) -> bool {
+    match story(shown) {
+        Some(story) => shown.playback.event >= story.end(),
+        None => experiment::scripted(shown).is_some(),
+    }
+}
+
+fn watched(shown: &Shown) -> Story {
+    let mut steps = timeline(shown);
+    let start = Some(opening_step(shown)).filter(|start| steps.iter().any(|step| step.event == *start)).unwrap_or(0);
+    steps.retain(|step| step.event > start);
+
+    // In a challenge, each key step is a chance to make a move.
+    let events = steps.iter().map(|step| step.event);
+    let pauses = if shown.has_goal() { events.collect() } else { events.last().into_iter().collect() };
+    Story { start, steps, pauses, moves: Vec::new(), recording: shown.recording().clone() }
+}
+
+/// The key steps of a question or an exercise. They end where it does, so that they give nothing away.
+fn so_far(shown: &Shown) -> Story {
+    let question = shown.questions.active.as_ref();
+    let stop = question.map(|question| question.stop_event);
+    let answer = question.filter(|question| question.phase == Phase::Told).and_then(|it| it.judgement.as_ref());
+    let revealed = shown.playback.event.max(answer.map(|answer| answer.decides).max(stop).unwrap_or(0));
+    let end = shown.reveal_limit().unwrap_or(revealed);
+
+    // The label of a step could answer an open question, so the question is the only step until it's settled.
+    let is_open = shown.reveal_limit().is_some() || shown.is_guided();
+    let mut steps = if is_open { Vec::new() } else { key_steps(shown.recording(), &outline(shown), (0, end)) };
+    if let Some(event) = stop.filter(|stop| *stop > 0) {
+        steps.retain(|step| step.event != event);
+        let index = steps.partition_point(|step| step.event < event);
+        steps.insert(index, KeyStep { event, label: "The question".to_owned() });
+    }
+    Story { start: 0, steps, pauses: Vec::new(), moves: Vec::new(), recording: shown.recording().clone() }
+}

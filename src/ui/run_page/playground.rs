@@ -1,0 +1,26 @@
+//! The parts of the page for a playground.
+
+use yew::prelude::*;
+
+use super::WatchParts;
+use super::footer::bar;
+use super::footer::stories::story_buttons;
+use super::overlay::chips::chip_bar;
+use crate::player::run_page::heading::lines::Heading;
+use crate::player::run_page::playground::headline;
+use crate::session::{Input, Session};
+use crate::ui::browser::embedded::embedded_text;
+use crate::ui::browser::sheets;
+use crate::ui::hub;
+
+pub fn playground_parts(session: &Session, dispatch: &Callback<Input>) -> WatchParts {
+    sheets::adopt_styles(embedded_text!("static/playground.css"));
+    let text = Heading::of_playground(session);
+    WatchParts {
+        heading: hub::run_heading(session, &text, html! {}, dispatch),
+        chips: chip_bar(session, dispatch),
+        footer: bar(session, story_buttons(session, dispatch), dispatch),
+        announcement: if headline::is_news(session) { text.spoken() } else { String::new() },
+        ..WatchParts::default()
+    }
+}
