@@ -31,7 +31,6 @@ use crate::player::message::{
     Drawer, OpenMessage, PanelMessage, PinMessage, PlayMessage, PlaybackMessage, QuestionMessage, RunMessage,
 };
 use crate::player::run::playback::SPEEDS;
-use crate::scene::draw::path::Point;
 use crate::scene::draw::theme::Theme;
 use crate::scene::run_view::options::Picture;
 use crate::session::route::Page;
@@ -56,8 +55,6 @@ pub struct App {
     pub(super) canvas: NodeRef,
     pub(super) animation: Option<AnimationLoop>,
     pub(super) tooltip: NodeRef,
-    /// Start of the line that is being dragged through the Network picture to partition the processes.
-    pub(super) split_start: Option<Point>,
     /// Drag on the picture of a watched run, which moves the playhead.
     pub(super) time_drag: Option<TimeDrag>,
     /// Distance that the wheel has turned over the picture since its last whole step, px.
@@ -198,7 +195,6 @@ impl Component for App {
             canvas: NodeRef::default(),
             animation: None,
             tooltip: NodeRef::default(),
-            split_start: None,
             time_drag: None,
             wheel_remainder: 0.0,
             uses_single_keys: browser::uses_single_keys(),
@@ -299,7 +295,7 @@ impl Component for App {
                 false
             }
             AppMessage::PictureMove(event) => {
-                if !self.continue_time_drag(ctx, &event) && !self.continue_partition_drag(ctx, &event) {
+                if !self.continue_time_drag(ctx, &event) {
                     self.hover_picture(&event);
                 }
                 false

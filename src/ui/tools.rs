@@ -110,6 +110,7 @@ pub struct Tools {
     pub program_editor: fn(&App, &Callback<Input>) -> Option<Html>,
     /// The popover of the selected message or process.
     pub popover: fn(&Session, &Callback<Input>) -> Html,
+    pub split_boxes: fn(&Shown, &Callback<Input>) -> Html,
     /// The button that compares the run with another one.
     pub compare_button: fn(&Callback<Input>) -> Html,
     /// The button that opens the charts, with these classes. It is empty if the run has no measures.
@@ -205,6 +206,7 @@ const PLAIN_WATCHING: Watching = Watching {
 pub fn install_watching() {
     crate::player::tools::enable_links();
     sheets::adopt_styles(embedded_text!("static/watch.css"));
+    sheets::adopt_styles(embedded_text!("static/cards.css"));
     WATCHING.install(watching().or(Some(PLAIN_WATCHING)));
 }
 
@@ -256,6 +258,7 @@ pub fn install_tools() {
         overlays: overlays::overlays,
         program_editor: write::program_editor,
         popover: popover::popover,
+        split_boxes: super::run_page::picture::split::split_boxes,
         compare_button: side_by_side::compare_button,
         charts_button: charts::charts_button,
         mark_program_events: write::mark_program_events,

@@ -27,7 +27,6 @@ const FIRST = {
   "Duplicate the message": [MESSAGE],
   "Fire the process's timer now": ["ArrowDown"],
   "Send a request": ["ArrowDown"],
-  "Split the network, with the selected processes on one side": ["ArrowDown"],
   "Hide the selected process's lane": ["ArrowDown"],
   "Show all lanes": ["ArrowDown", "Shift+H"],
   "Show only what the selected process knows, or show everything": ["ArrowDown"],

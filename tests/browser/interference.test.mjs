@@ -109,7 +109,7 @@ test("a process, by keys alone", async () => {
   await press(page, "h");
   assert.notEqual(await notice(page), "", "a crashed process was paused and nothing was said");
   assert.match(await happens(page, () => press(page, "r")), /^Recover B/);
-  assert.match(await happens(page, () => press(page, "i")), /^Split the network: B \| A, C, D, E/);
+  assert.match(await happens(page, () => press(page, "i", "Enter")), /^Split the network: B \| A, C, D, E/);
   assert.match(await happens(page, () => press(page, "\\")), /^Heal every link/);
   assert.deepEqual(await faults(), []);
   await context.close();

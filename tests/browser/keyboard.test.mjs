@@ -174,10 +174,10 @@ test("the search finds a command and runs it", async () => {
   assert.equal(event, events - 1);
   assert.equal(await page.getByRole("dialog").count(), 0);
   await press(page, "/");
-  await page.keyboard.insertText("Split the network, with the selected processes on one side");
+  await page.keyboard.insertText("Duplicate the message");
   await painted(page);
   await press(page, "Enter");
-  assert.match(await notice(page), /^First choose one side/);
+  assert.match(await notice(page), /^Select a message/);
   await press(page, "/");
   await page.keyboard.type("seed");
   await press(page, "Enter");

@@ -48,7 +48,7 @@ test("the sheet shows every command on demand, and gives any of them a key that 
   await sheet(page).getByRole("checkbox", { name: /^Show all commands/ }).focus();
   await press(page, "Space");
   const all = await rows();
-  assert.ok(all.includes("Previous step") && all.includes("Remove the cut") && all.includes("Split the network into groups"));
+  assert.ok(all.includes("Previous step") && all.includes("Remove the cut") && all.includes("Cut the link one way"));
   await ask(page, "Heal the link both ways");
   await press(page, "F6");
   assert.match(await notice(page), /F6 is now/);

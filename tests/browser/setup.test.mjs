@@ -261,12 +261,6 @@ test("a crash shows what is lost, and there are more ways to interfere: by point
   await dialog.getByRole("button", { name: "Make A, B Byzantine" }).press("Enter");
   await dialog.waitFor({ state: "detached" });
   assert.match(await newest(), /byzantine/i);
-  await press(page, ".");
-  await dialog.getByLabel(/^A's group/).selectOption("1");
-  await dialog.getByLabel(/^C's group/).selectOption("2");
-  await dialog.getByRole("button", { name: "Split the network" }).click();
-  await dialog.waitFor({ state: "detached" });
-  assert.match(await newest(), /split the network/i);
   // By name, with the numbers as they were left.
   await press(page, "/");
   await page.keyboard.type("honest again");

@@ -1,15 +1,14 @@
-// Partitioning the network: with the button, by dragging, by choosing a side, and with the form under More faults.
+// Partitioning the network: the two boxes, by keys alone and with the pointer.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { marks, open, orrery, overflow, painted, press, sentences, start } from "./harness.mjs";
+import { open, orrery, overflow, press, sentences, start } from "./harness.mjs";
 
 let site;
 before(async () => (site = await start()));
 after(() => site?.close());
 
 const newest = async (page) => (await sentences(page, ...Array(2).fill(await orrery(page, "event"))))[0];
-const discOf = async (page, name) => (await marks(page, "arena")).find(({ text }) => text.startsWith(`${name}: `));
 
 async function raft(options) {
   const opened = await open(site, options);
@@ -18,54 +17,43 @@ async function raft(options) {
   return opened;
 }
 
-test("the form assigns groups by keys alone, and nothing happens before its button is pressed", async () => {
+const sides = (page) => page.locator(".split-side").evaluateAll((all) => all.map((side) => [...side.querySelectorAll("h2, b")].map((it) => it.textContent).join(" ")));
+const focused = (page) => page.evaluate(() => document.activeElement.ariaLabel ?? document.activeElement.textContent);
+
+test("the boxes work by keys alone, and nothing happens before the split is confirmed", async () => {
   const { page, context, faults } = await raft({ width: 390, height: 844 });
-  await press(page, ".");
-  const button = page.getByRole("button", { name: "Split the network" });
-  assert.equal(await button.isDisabled(), true, "no process is in a group yet");
   const event = await orrery(page, "event");
-  await page.getByLabel("A's group").focus();
-  await press(page, "1", "Tab", "1", "Tab", "2", "Tab", "2", "Tab", "2");
+  await press(page, "i");
+  await page.locator(".split-view").waitFor();
+  await press(page, "Escape");
+  assert.equal(await page.locator(".split-view").count(), 0);
+
+  await press(page, "i");
+  assert.deepEqual(await sides(page), ["2 of 5 B C", "3 of 5, a majority A D E"]);
+  assert.equal(await focused(page), "Split B, C from A, D, E");
+  await press(page, "Shift+Tab", "Shift+Tab", "Enter");
+  assert.deepEqual(await sides(page), ["3 of 5, a majority B C E", "2 of 5 A D"]);
+  assert.equal(await focused(page), "Move E across");
   assert.equal(await overflow(page), 0);
   assert.equal(await orrery(page, "event"), event);
-  await button.focus();
-  await press(page, "Enter");
-  assert.match(await newest(page), /^Split the network: A, B \| C, D, E/);
-  assert.equal(await button.count(), 0);
+  await press(page, "Tab", "Tab", "Tab", "Tab", "Enter");
+  assert.equal(await newest(page), "Split the network: B, C, E | A, D.");
+  assert.equal(await page.locator(".split-view").count(), 0);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
 
-test("Shift-clicked processes form one side, and the chip heals the partition", async () => {
+test("a click moves a process across, and the boxes heal the partition", async () => {
   const { page, context, faults } = await raft();
-  await page.keyboard.down("Shift");
-  for (const name of ["A", "C"]) {
-    const { x, y } = await discOf(page, name);
-    await page.mouse.click(x, y);
-  }
-  await page.keyboard.up("Shift");
   await press(page, "i");
+  await page.getByRole("button", { name: "Move A across" }).click();
+  await page.getByRole("button", { name: "Move B across" }).click();
+  await page.getByRole("button", { name: "Split A, C from B, D, E" }).click();
   assert.equal(await newest(page), "Split the network: A, C | B, D, E.");
-  await page.getByRole("button", { name: /^Partition\. Heal it/ }).click();
+  await press(page, "i");
+  assert.deepEqual(await sides(page), ["2 of 5 A C", "3 of 5, a majority B D E"]);
+  await page.locator(".split-view").getByRole("button", { name: "Heal" }).click();
   assert.match(await newest(page), /^Heal every link/);
-  assert.deepEqual(await faults(), []);
-  await context.close();
-});
-
-test("a line through Network parts it, and so does the button of a playground", async () => {
-  const { page, context, faults } = await open(site, { path: "/?algorithm=raft&page=playground" });
-  const [a, b, e] = [await discOf(page, "A"), await discOf(page, "B"), await discOf(page, "E")];
-  // The line runs between A and its two neighbors, parallel to the link between those.
-  const along = (share) => [(a.x + b.x + share * (e.x - b.x)) / 2, (a.y + b.y + share * (e.y - b.y)) / 2];
-  await page.mouse.move(...along(-0.6));
-  await page.mouse.down();
-  await page.mouse.move(...along(1.6), { steps: 5 });
-  await page.mouse.up();
-  await painted(page);
-  assert.match(await newest(page), /^Split the network: (A \| B, C, D, E|B, C, D, E \| A)/);
-  await page.getByRole("button", { name: "Heal", exact: true }).click();
-  await page.getByRole("button", { name: /^Partition \w/ }).click();
-  assert.match(await newest(page), /^Split the network: \w, \w \| \w, \w, \w/);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

@@ -38,14 +38,14 @@ fn on_page(shown: Shown) -> Player {
     player
 }
 
-fn scenario(algorithm: &str, scenario: &str, event: u32) -> Player {
+pub fn scenario(algorithm: &str, scenario: &str, event: u32) -> Player {
     let entry = catalog::find(algorithm).unwrap();
     let mut player = on_page(Shown::shipped(entry, entry.scenario(scenario).unwrap()));
     player.handle(PlaybackMessage::Seek(event));
     player
 }
 
-fn playground(algorithm: &str, steps: i32) -> Player {
+pub fn playground(algorithm: &str, steps: i32) -> Player {
     let mut player = on_page(Shown::landing());
     player.handle(PlayMessage::Open(Some(algorithm.to_owned())));
     player.handle(PlaybackMessage::Step(steps));
@@ -66,7 +66,7 @@ fn show(player: &mut Player, picture: Picture, kind: TimestampKind) {
 }
 
 /// The picture as the page draws it.
-fn draw(player: &Player, (screen, size): (Screen, (f32, f32))) -> RunPicture {
+pub fn draw(player: &Player, (screen, size): (Screen, (f32, f32))) -> RunPicture {
     let shown = player.calm_run();
     let input = shown.scene_input(shown.playback.event as f32, None, 1.0);
     let options = RunOptions {

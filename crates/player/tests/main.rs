@@ -4,6 +4,7 @@
 mod allocator;
 mod support;
 
+mod cards;
 mod clocks;
 mod cones;
 mod fault_sentences;

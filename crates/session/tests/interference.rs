@@ -85,12 +85,14 @@ fn keys_crash_pause_slow_down_time_out_and_isolate_a_process() {
         ("l", "Run B at 50% speed", ""),
         ("l", "Run B at normal speed", ""),
         ("t", "B's ", " timer fires"),
-        ("i", "Split the network: B | A, C, D, E", ""),
-        ("\\", "Heal every link", ""),
     ] {
         let sentence = event_of_key(&mut session, key);
         assert!(sentence.starts_with(start) && sentence.contains(words), "{key}: {sentence}");
     }
+    press(&mut session, &["i"]);
+    assert_eq!(session.split_view().map(|view| view.name).as_deref(), Some("Split B from A, C, D, E"));
+    session.handle(orrery_player::player::message::SplitMessage::Apply);
+    assert!(event_of_key(&mut session, "\\").starts_with("Heal every link"));
 }
 
 #[test]

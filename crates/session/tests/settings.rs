@@ -285,12 +285,6 @@ fn faults_happen_to_what_is_selected_and_close_the_panel() {
     assert!(said(&session).starts_with("You can't do that now: "), "{}", said(&session));
     session.handle(ActMessage::Form(FormAction::HealLink));
     assert!(!session.world().is_cut(B, ProcessId(2)));
-    for (process, side) in [(A, "1"), (B, "1"), (ProcessId(3), "2")] {
-        set(&mut session, FieldId::Side(process), side);
-    }
-    session.handle(ActMessage::Form(FormAction::Partition));
-    assert!(session.world().is_cut(A, ProcessId(3)) && session.world().is_cut(ProcessId(3), B));
-    assert!(!session.world().is_cut(A, ProcessId(2)), "who is in no group is a bridge");
 }
 
 #[test]
@@ -310,13 +304,9 @@ fn what_is_put_together_can_be_scripted_and_nothing_is_out_of_reach() {
         FieldId::Count,
         FieldId::InTransit,
     ];
-    for field_id in knobs.into_iter().chain([
-        FieldId::Side(B),
-        FieldId::Process,
-        FieldId::Peer,
-        FieldId::LinkTo,
-        FieldId::Receiver(ProcessId(900)),
-    ]) {
+    for field_id in
+        knobs.into_iter().chain([FieldId::Process, FieldId::Peer, FieldId::LinkTo, FieldId::Receiver(ProcessId(900))])
+    {
         for text in ["999999999999", "-999999999999", "x"] {
             set(&mut session, field_id, text);
             FORM_ACTIONS.iter().for_each(|(action, _)| session.handle(ActMessage::Form(*action)));

@@ -13,11 +13,8 @@ use crate::ui::app::App;
 use crate::ui::audience::screen;
 use crate::ui::browser::browser;
 use crate::ui::run_page;
-use crate::ui::run_page::picture::marks::VARIABLES_ID;
+use crate::ui::run_page::picture::marks::{POPOVER_ID, VARIABLES_ID};
 use crate::ui::widgets::tooltip;
-
-/// Least length of a line that splits the network, px; anything shorter is a click.
-pub(super) const MIN_SPLIT_LINE_PX: f32 = 24.0;
 
 impl App {
     /// Shows the tooltip of the mark under the pointer.
@@ -58,7 +55,7 @@ impl App {
 
     /// Press on the picture: the pressed mark may be an answer.
     pub(in crate::ui) fn click_picture(&mut self, ctx: &Context<Self>, event: &MouseEvent) {
-        if self.time_drag.take().is_some_and(|drag| drag.has_moved) || self.finish_partition_drag(ctx) {
+        if self.time_drag.take().is_some_and(|drag| drag.has_moved) {
             return;
         }
         let (x, y) = (event.offset_x() as f32, event.offset_y() as f32);
@@ -68,13 +65,9 @@ impl App {
         // The lanes and the rows of the table reach up to the now line, so they give way to a link there.
         let hit = hit.filter(|id| !id.is_ground() && !matches!(id, HitTarget::Cell(..))).or_else(link_hit).or(hit);
         let compares_events = self.session.borrow().calm_run().compares_events();
-        let may_split = self.session.borrow().may_split();
         match hit {
             Some(HitTarget::Event(picked)) if compares_events => return self.pick_event(ctx, picked),
             Some(HitTarget::Other(event)) => return self.perform(ctx, CompareMessage::Other(event).into()),
-            Some(HitTarget::Process(process)) if event.shift_key() && may_split => {
-                return self.perform(ctx, SelectionMessage::ToggleGroup(ProcessId(process)).into());
-            }
             _ => {}
         }
         let message = hit.and_then(|id| run_page::click_message(&self.session.borrow(), id));
@@ -84,12 +77,12 @@ impl App {
         if let Some(message) = message {
             self.perform(ctx, message);
         }
-        if matches!(hit, Some(HitTarget::Cell(..))) {
-            // A row of the table opens the variables. They exist only after the page has been rendered.
-            wasm_bindgen_futures::spawn_local(async {
-                _ = browser::element(VARIABLES_ID).map(|variables| variables.set_attribute("open", ""));
-            });
-        }
+        // The card exists only after the page has been rendered. A row of the table opens its variables.
+        let is_row = matches!(hit, Some(HitTarget::Cell(..)));
+        wasm_bindgen_futures::spawn_local(async move {
+            _ = browser::element(VARIABLES_ID).filter(|_| is_row).map(|variables| variables.set_attribute("open", ""));
+            browser::element(POPOVER_ID).iter().for_each(browser::scroll_into_sight);
+        });
         // A finger cannot hover, so a tap shows the tooltip, unless it answers or opens a menu.
         self.show_mark_tooltip(mark.filter(|_| !is_answer && is_event), event);
     }

@@ -6,6 +6,7 @@ use yew::prelude::*;
 use crate::model::ProcessId;
 use crate::player::message::{CausalityMessage, PlaybackMessage, QuestionMessage};
 use crate::scene::draw::hit::HitTarget;
+use crate::scene::run_view::options::Picture;
 use crate::session::Input;
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
@@ -41,10 +42,11 @@ impl App {
         }
         // A drag goes on when the pointer crosses the switch that lies over the picture.
         browser::capture_pointer(&self.canvas, event);
-        if self.start_partition_drag(event) {
+        let session = self.session.borrow();
+        // The other pictures show one moment, so they have no time to drag through.
+        if session.calm_run().picture() != Picture::Timeline {
             return;
         }
-        let session = self.session.borrow();
         let picture = self.picture.borrow();
         let Some(picture) = picture.as_ref().filter(|_| event.button() == 0) else { return };
         let start_px = picture.axis_position(event.offset_x() as f32, event.offset_y() as f32);

@@ -95,8 +95,9 @@ pub fn page(app: &App, link: &Scope<App>, dispatch: &Callback<Input>) -> (Html, 
                 <div id={sheet::SHEET_ID} class="sheet">
                     if let Some(tools) = tools {
                         { (tools.popover)(session, dispatch) }
+                        { (tools.split_boxes)(session, dispatch) }
                     } else if session.is_live() && session.selection.selection.hit().is_some() {
-                        <p id={POPOVER_ID} class="popover is-loading" role="status">{ "Loading the menu…" }</p>
+                        <p id={POPOVER_ID} class="popover docked is-loading" role="status">{ "Loading the menu…" }</p>
                     }
                     if let Some(result) = result { { result } }
                     { parts.overlay }

@@ -98,14 +98,13 @@ impl Quantity {
 
 impl From<&FieldView> for Setting {
     fn from(field: &FieldView) -> Setting {
-        use crate::player::message::FieldId::{Figure, Links, OneWay};
+        use crate::player::message::FieldId::{Figure, Links};
         let id = field.id();
         let set = |id, text: &str| PlayerInput::Field(id, text.to_owned());
         let control = match (&field.control, id) {
             (
                 FieldControl::Choice { chosen, .. },
-                OneWay
-                | Links(_, LinkField::Order | LinkField::Senders | LinkField::Flap)
+                Links(_, LinkField::Order | LinkField::Senders | LinkField::Flap)
                 | Figure(ExportField::Words | ExportField::Legend | ExportField::Ground),
             ) => Control::Switch(chosen == "1", set(id, if chosen == "1" { "0" } else { "1" })),
             // Its first value is the one with the table.

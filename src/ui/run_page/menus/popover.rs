@@ -1,5 +1,4 @@
-//! The popover of a message or a process: its contents and its actions. The variables of a process are folded
-//! away under its actions, so that they don't cover the picture.
+//! The card of a message, a process, or a link. Its actions come first, so that they never need a scroll.
 
 use yew::prelude::*;
 
@@ -39,11 +38,10 @@ pub fn popover(session: &Session, dispatch: &Callback<Input>) -> Html {
     let lines = if explains { message_lines(session.visible()) } else { Vec::new() };
     let contents = html! {
         if !view.sections.is_empty() {
-            // It can take the focus, so that the keyboard can scroll it.
-            <div class="popover-contents" tabindex="0" role="group" aria-label="Contents">
+            <div class="popover-contents" role="group" aria-label="Contents">
                 <table>{ for view.sections.iter().map(|section| self::section(section, process.is_some(), explained.as_ref(), dispatch)) }</table>
                 if !lines.is_empty() {
-                    <details class="entry-story" ontoggle={send_on_event(dispatch, SelectionMessage::Preview(None))}>
+                    <details class="entry-story">
                         <summary>{ "In the pseudocode" }</summary>
                         { code_lines(&lines) }
                     </details>
@@ -53,13 +51,12 @@ pub fn popover(session: &Session, dispatch: &Callback<Input>) -> Html {
     };
     let (contents, folded) = if is_menu { (html! {}, Some(contents)) } else { (contents, None) };
     html! {
-        <div id={POPOVER_ID} class={classes!("popover", is_menu.then_some("is-menu"))} role="dialog" tabindex="-1" aria-labelledby="popover-title">
+        <div id={POPOVER_ID} class={classes!("popover", "docked", "is-card", is_menu.then_some("is-menu"))} role="dialog" tabindex="0" aria-labelledby="popover-title">
             <div class="popover-head">
                 <h2 id="popover-title">{ with_plain_names(&view.title) }</h2>
                 <p>{ with_names(session, &view.status) }</p>
                 <button type="button" aria-label="Close" onclick={close}>{ icon(GlyphKind::IconClose) }</button>
             </div>
-            { contents }
             if !view.actions.is_empty() || view.lane.is_some() {
                 <div class="popover-actions" role="group" aria-label="Actions">
                     { choices().enumerate().map(|(index, choice)| action(session, index, choice, dispatch)).collect::<Html>() }
@@ -73,9 +70,9 @@ pub fn popover(session: &Session, dispatch: &Callback<Input>) -> Html {
                     { notes.map(|note| html! { <p>{ with_names(session, &note) }</p> }).collect::<Html>() }
                 </div>
             }
+            { contents }
             if let Some(contents) = folded.filter(|_| !view.sections.is_empty()) {
-                // The popover is placed again after each message, so a change of its size sends one.
-                <details id={VARIABLES_ID} class="popover-variables" ontoggle={send_on_event(dispatch, SelectionMessage::Preview(None))}>
+                <details id={VARIABLES_ID} class="popover-variables">
                     <summary>{ "All variables" }</summary>
                     { contents }
                 </details>

@@ -19,7 +19,7 @@ pub fn pair_card(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let close = SelectionMessage::Select(Selection::Nothing).into();
     html! {
         // It can take the focus, so that the keyboard can scroll it.
-        <section class="pair-card" aria-label="Two events" tabindex="0">
+        <section class="pair-card docked is-card" aria-label="Two events" tabindex="0">
             <div class="pair-head">
                 <h2 aria-live="polite">{ view.verdict.clone() }</h2>
                 { button(dispatch, close, "", "Stop comparing", icon(GlyphKind::IconClose)) }

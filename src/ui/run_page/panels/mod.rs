@@ -128,10 +128,12 @@ fn slides_section(dispatch: &Callback<Input>) -> Html {
 
 /// Panel of the fault forms, for faults that need numbers.
 fn fault_forms(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+    let groups = fault_form_groups(shown);
     html! {
         <div class="interfere">
             { fields::fields(&[target_field(shown)], dispatch) }
-            for group in fault_form_groups(shown).iter() { { fields::row(group, dispatch) } }
+            if groups.is_empty() { <p>{ "Choose a process to see the faults that you can inject there." }</p> }
+            for group in groups.iter() { { fields::row(group, dispatch) } }
         </div>
     }
 }

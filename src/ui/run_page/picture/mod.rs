@@ -3,5 +3,6 @@
 pub mod clocks;
 pub mod marks;
 pub mod sheet;
+pub mod split;
 pub mod state;
 pub mod switch;

@@ -8,10 +8,8 @@ use crate::scene::run_view::options::{LiveClock, RunOptions, Screen};
 use crate::scene::run_view::{RunPicture, run_view};
 use web_sys::HtmlCanvasElement;
 
-use super::marks::{self, POPOVER_ID};
-use crate::model::ProcessId;
+use super::marks;
 use crate::paint::colours::Colours;
-use crate::player::Shown;
 use crate::player::run_page::panels::export::ExportViews;
 use crate::player::run_page::picture::export::step_timing;
 use crate::player::run_page::picture::figure::NETWORK_SHARE;
@@ -38,9 +36,6 @@ pub const NARROW_WINDOW_QUERY: &str = "(max-width: 720px)";
 
 /// The size of a handle's element, in pixels.
 const HANDLE_SIZE: f32 = 32.0;
-/// The distance of a popover from its mark, and from the edges of the picture, in pixels.
-const POPOVER_GAP: f32 = 36.0;
-const POPOVER_MARGIN: f32 = 6.0;
 /// A lane counts as visible when it is this far from the edge of a picture that scrolls, in pixels.
 const LANE_MARGIN: f32 = 32.0;
 /// Beside the drawer, a live table leaves this many pixels to the picture and its discs, within these shares of the width.
@@ -163,15 +158,8 @@ impl PictureCanvas {
         let min_width = if self.is_vertical { min_width } else { 0.0 };
         // The controls that end at the now line end at the edge of a Timeline that is rotated in a wide window.
         let is_rotated = self.is_vertical && !browser::matches_media(NARROW_WINDOW_QUERY);
-        let card = geometry.card_corner();
-        let lengths = [
-            ("--now", if is_rotated { size.0 } else { geometry.now }),
-            ("--picture-width", min_width),
-            ("--card-left", card.x),
-            ("--card-top", card.y),
-        ];
+        let lengths = [("--now", if is_rotated { size.0 } else { geometry.now }), ("--picture-width", min_width)];
         browser::set_style(SHEET_ID, &lengths.map(|(name, length)| (name, format!("{length}px"))));
-        self.move_popover(shown, size);
         self.update_description();
         if self.motion.is_animating() {
             return;
@@ -214,6 +202,9 @@ impl PictureCanvas {
             input.selection = Selection::Nothing;
         }
         let mut options = RunOptions { scroll_lag, ..run_options(full_session, screen) };
+        // The cards come with the tools.
+        options.has_card = tools::loaded().is_some() && full_session.visible().has_card();
+        options.hides_table |= options.has_card;
         if let Some(tools) = tools::loaded().filter(|_| full_session.is_watched()) {
             (tools.mark_program_events)(shown, &mut options);
         }
@@ -237,89 +228,6 @@ impl PictureCanvas {
         (watching.draw_picture)(shown, &input, &outline(shown), &options, size)
     }
 
-    /// Positions the popover beside the selected mark, over the diagram. On a phone, the style sheet places it.
-    fn move_popover(&self, shown: &Shown, (width, height): (f32, f32)) -> Option<()> {
-        let target = shown.selection.selection.hit().filter(|_| !browser::matches_media(NARROW_WINDOW_QUERY))?;
-        let popover = browser::element(POPOVER_ID)?.get_bounding_client_rect();
-        let (popover_width, popover_height) = (popover.width() as f32, popover.height() as f32);
-        let hits = self.surface.list.hits.iter().filter(|hit| hit.id == target);
-        let points = hits.map(anchor);
-        let links = self.link_segments().into_iter().filter(|(.., ends)| HitTarget::Link(ends.0, ends.1) == target);
-        let points = points.chain(links.map(|(from, to, _)| from.lerp(to, 0.5)));
-        let distance_from_now = |point: &Point| (point.x - self.playhead_px).abs();
-        let is_network = shown.picture() == Picture::Network;
-        // In Network, a process also has a disc on the now line, which belongs to the table.
-        let points = points.filter(|point| !is_network || point.x < self.playhead_px - 1.0);
-        let nearest = points.min_by(|a, b| distance_from_now(a).total_cmp(&distance_from_now(b)));
-        let mark = nearest.unwrap_or(pt(self.playhead_px, 0.5 * height));
-        let rightmost = (self.playhead_px - POPOVER_GAP).min(width) - popover_width;
-        // There it is better to cover some of the table than the mark itself.
-        let rightmost = if is_network || self.is_vertical { width - popover_width - POPOVER_MARGIN } else { rightmost };
-        let gap = POPOVER_GAP * self.geometry.as_ref().map_or(1.0, |geometry| geometry.magnification);
-        let before_mark = mark.x - gap - popover_width;
-        let after_gap = if is_network { gap } else { 3.0 * gap };
-        let left = if is_network && shown.is_live() {
-            // A playground goes on while the menu is open, so the menu lies over the table instead of the network.
-            self.playhead_px + POPOVER_MARGIN
-        } else if before_mark >= POPOVER_MARGIN {
-            before_mark
-        } else {
-            mark.x + after_gap
-        };
-        let top = (mark.y - 0.5 * popover_height).min(height - popover_height - POPOVER_MARGIN);
-        let beside = Rect::new(left.min(rightmost), top, popover_width, popover_height);
-        let clear_of = |shapes: &[HitShape], limit: f32| Self::clear_of(shapes, beside, (limit, height));
-        let clear = if matches!(target, HitTarget::Message(_)) {
-            // A large popover covers some of its message's arrow, or even of the table, before it covers the label.
-            let shapes = || self.surface.list.hits.iter().filter(|hit| hit.id == target).map(|hit| hit.shape);
-            let arrow: Vec<HitShape> = shapes().collect();
-            let label: Vec<HitShape> = shapes().filter(|shape| matches!(shape, HitShape::Rect(_))).collect();
-            let attempts = [(&arrow, rightmost), (&label, rightmost), (&label, width - popover_width - POPOVER_MARGIN)];
-            attempts.into_iter().find_map(|(shapes, limit)| clear_of(shapes, limit))
-        } else if shown.side_pane() == Some(Picture::Wide) {
-            // There is no table to lie over, so the menu goes between the discs, or at least beside its own.
-            clear_of(&self.disc_areas(None), rightmost).or_else(|| clear_of(&self.disc_areas(Some(target)), rightmost))
-        } else {
-            None
-        };
-        let place = clear.unwrap_or(beside);
-        let corner = [("--left", place.x), ("--top-edge", place.y)];
-        browser::set_style(
-            POPOVER_ID,
-            &corner.map(|(name, length)| (name, format!("{}px", length.max(POPOVER_MARGIN)))),
-        );
-        Some(())
-    }
-
-    /// A box around the disc of each process, or only around that of this one.
-    fn disc_areas(&self, only: Option<HitTarget>) -> Vec<HitShape> {
-        let area = |hit: &Hit| match (hit.id, hit.shape) {
-            (HitTarget::Process(_), HitShape::Circle(center, radius)) if only.is_none_or(|only| only == hit.id) => {
-                Some(HitShape::Rect(Rect::centred(center, 2.0 * radius, 2.0 * radius)))
-            }
-            _ => None,
-        };
-        self.surface.list.hits.iter().filter_map(area).collect()
-    }
-
-    /// The nearest place in which a popover covers none of these lines and labels, if there is one.
-    fn clear_of(shapes: &[HitShape], popover: Rect, (rightmost, height): (f32, f32)) -> Option<Rect> {
-        let is_clear = |place: &Rect| {
-            let area = place.inflate(POPOVER_MARGIN);
-            !shapes.iter().any(|shape| match *shape {
-                HitShape::Segment(from, to) => area.is_crossed(from, to),
-                HitShape::Rect(label) => area.intersects(&label),
-                HitShape::Circle(..) => false,
-            })
-        };
-        let (left, top) = (popover.x.max(POPOVER_MARGIN), popover.y.max(POPOVER_MARGIN));
-        let shifts = (0..60u8).flat_map(|step| [-16.0 * f32::from(step), 16.0 * f32::from(step)]);
-        let lefts = shifts.map(|shift| (left + shift).min(rightmost).max(POPOVER_MARGIN));
-        let tops = [top, POPOVER_MARGIN, (height - popover.h - POPOVER_MARGIN).max(POPOVER_MARGIN)];
-        let mut places = lefts.flat_map(|x| tops.map(|y| Rect { x, y, ..popover }));
-        places.find(is_clear)
-    }
-
     /// Moves the sliders of a cut onto its handles.
     fn move_handles(&self) {
         for hit in &self.surface.list.hits {
@@ -341,16 +249,6 @@ impl PictureCanvas {
         let at_event = self.geometry.as_ref().map_or(self.playhead_px, Geometry::now_line);
         let now_line = flag.map_or(at_event, |flag| flag.shape.bounds().centre().x);
         (position - now_line).abs().min((position - self.playhead_px).abs())
-    }
-
-    /// The processes of the Network picture, without their discs in the table.
-    pub fn network_discs(&self) -> Vec<(ProcessId, Point)> {
-        let disc = |hit: &Hit| match (hit.id, hit.shape) {
-            (HitTarget::Process(process), HitShape::Circle(at, _)) => Some((ProcessId(process), at)),
-            _ => None,
-        };
-        let is_in_network = |(_, at): &(ProcessId, Point)| self.axis_position(at.x, at.y) < self.playhead_px - 1.0;
-        self.surface.list.hits.iter().filter_map(disc).filter(is_in_network).collect()
     }
 
     /// Segments of the playhead line between the discs of neighbouring processes, with those two processes.

@@ -4,11 +4,8 @@
 pub const FORMER_NAMES: &[(&str, &str)] = &[
     ("Search for runs, concepts, and commands", "Find a command"),
     ("Send a request", "Hand in a request"),
-    ("Split the network, with the selected processes on one side", "Isolate the chosen processes"),
-    (
-        "Split the network, with the selected processes on one side",
-        "Split the network, with the checked processes on one side",
-    ),
+    ("Split the network", "Isolate the chosen processes"),
+    ("Split the network", "Split the network, with the checked processes on one side"),
     (
         "Deliver the message, or run the first event under “Choose what happens next”",
         "Deliver the message, or do what is first in the next-up list",
@@ -49,7 +46,9 @@ pub const FORMER_NAMES: &[(&str, &str)] = &[
     ("Stop the process from omitting messages", "Cure the process of omission"),
     ("Make the process Byzantine", "Make the process byzantine"),
     ("Make the Byzantine process follow the algorithm again", "Let the byzantine process be honest again"),
-    ("Split the network into groups", "Partition the processes into groups"),
+    ("Split the network", "Split the network into groups"),
+    ("Split the network", "Split the network, with the selected processes on one side"),
+    ("Split the network", "Partition the processes into groups"),
     ("Practice: guided lessons", "Learn: guided lessons"),
     ("Next step", "Next event"),
     ("Previous step", "Previous event"),
@@ -65,10 +64,7 @@ pub const FORMER_NAMES: &[(&str, &str)] = &[
         "Hold or release the message, pause or resume the process",
     ),
     ("Delay the message, or slow down the process", "Delay the message, slow the process down"),
-    (
-        "Split the network, with the selected processes on one side",
-        "Split the network: the ticked processes on one side",
-    ),
+    ("Split the network", "Split the network: the ticked processes on one side"),
     (
         "Deliver the message, or run the first event under “Choose what happens next”",
         "Deliver the message, or let the first event under “Next up” happen",
@@ -155,10 +151,7 @@ pub const FORMER_NAMES: &[(&str, &str)] = &[
         "Change the network layout: ring, columns, grid, tree, line, free",
     ),
     // Technical terms that no command name contains.
-    (
-        "Split the network, with the selected processes on one side",
-        "Cut the ticked processes off: partition, split brain",
-    ),
+    ("Split the network", "Cut the ticked processes off: partition, split brain"),
     ("Show the causal past, causal future, and concurrent events", "Happened before, causality, light cone"),
     ("Find a bug (model checking)", "Model checker: search for a counterexample, a violated property"),
     ("Client history: is it linearizable?", "Consistency: linearizability, sequential consistency"),

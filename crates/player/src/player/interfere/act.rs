@@ -8,8 +8,7 @@ use crate::player::events::timestamps::show_clocks;
 use crate::player::interfere::fault_form::{apply_form_action, close_fault_form};
 use crate::player::interfere::next_up::NextUpRow;
 use crate::player::interfere::sides::other_side;
-use crate::player::interfere::split::{end_split, update_split};
-use crate::player::message::{ActMessage, Panel, QuickAction, SplitMessage};
+use crate::player::message::{ActMessage, Panel, QuickAction};
 use crate::player::run::branches::{TOO_MANY_FORKS, clean_fork_name};
 use crate::player::run::document::fork_length;
 use crate::player::run::other_fork::PAST_CHANGED_NOTICE;
@@ -32,21 +31,8 @@ pub(crate) fn update_act(player: &mut Player, message: ActMessage) {
         return;
     }
     match message {
-        ActMessage::Quick(QuickAction::Isolate)
-            if player.drawer.is_some() && player.action_for(QuickAction::Isolate).is_err() =>
-        {
-            player.refuse("First choose one side of the partition. Click a process, or Shift-click several.".to_owned())
-        }
-        // No process is chosen yet, so show the controls for choosing the sides.
-        ActMessage::Quick(QuickAction::Isolate) if player.action_for(QuickAction::Isolate).is_err() => {
-            update_split(player, SplitMessage::Toggle)
-        }
         ActMessage::Quick(quick) => match player.action_for(quick) {
-            Ok(action) => {
-                if self::act(player, &action).is_ok() && quick == QuickAction::Isolate {
-                    end_split(player);
-                }
-            }
+            Ok(action) => _ = self::act(player, &action),
             Err(why) => player.refuse(why),
         },
         ActMessage::Form(act) => apply_form_action(player, act),

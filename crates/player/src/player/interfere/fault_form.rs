@@ -1,14 +1,13 @@
-//! Fault form: faults that need numbers, such as omission rates, clock steps and partitions.
+//! Fault form: faults that need numbers, such as omission rates and clock steps.
 
 use crate::faults::{ByzantineStrategy, EffectFilter, Fault};
 use crate::links::CutPolicy;
-use crate::model::{MILLISECOND, Map, ProcessId, Set};
+use crate::model::{MILLISECOND, ProcessId, Set};
 use crate::player::field::{
     CUT_POLICY_LABELS, FieldControl, FieldView, GroupView, MS_DECIMALS, QuickActionView, choice_field, cut_policy_at,
     format_decimal, number_field, to_strings,
 };
 use crate::player::interfere::act::act;
-use crate::player::interfere::split::end_split;
 use crate::player::message::{ActMessage, FORM_ACTIONS, FieldId, FormAction};
 use crate::player::shown::Shown;
 use crate::player::{Player, PlayerInput};
@@ -20,8 +19,6 @@ use crate::sim::{Action, World};
 const MAX_LISTED_PROCESSES: u16 = 24;
 /// Most processes whose messages are offered for a replay.
 const MAX_REPLAY_TARGETS: u16 = 12;
-/// Names of the groups of a partition; index 0 stands for no group.
-const SIDE_NAMES: [&str; 5] = ["none", "1", "2", "3", "4"];
 
 /// Values of the fault form, as last set.
 #[derive(Clone, Debug, PartialEq)]
@@ -38,9 +35,6 @@ pub struct FaultForm {
     crash_point_index: usize,
     effects_before_crash: u32,
     in_transit: CutPolicy,
-    one_way: bool,
-    /// Group of each process in a partition, as an index into `SIDE_NAMES`.
-    side_of: Map<ProcessId, usize>,
 }
 
 impl Default for FaultForm {
@@ -55,8 +49,6 @@ impl Default for FaultForm {
             crash_point_index: 0,
             effects_before_crash: 1,
             in_transit: CutPolicy::Lose,
-            one_way: false,
-            side_of: Map::new(),
         }
     }
 }
@@ -110,14 +102,6 @@ fn message_kinds(shown: &Shown) -> Vec<String> {
 /// Fault that an action of the form means now, or why it means none.
 fn form_fault(shown: &Shown, action: FormAction) -> Result<Fault, String> {
     let draft = &shown.selection.draft;
-    if action == FormAction::Partition {
-        let side = |side: usize| {
-            let inside = draft.side_of.iter().filter(move |(_, other)| **other == side);
-            inside.map(|(process, _)| *process).collect::<Vec<_>>()
-        };
-        let groups = (1..SIDE_NAMES.len()).map(side).filter(|group| !group.is_empty()).collect();
-        return Ok(Fault::Partition { groups, one_way: draft.one_way, in_transit: draft.in_transit });
-    }
     let process = target_process(shown).ok_or("Select a process or a link first.")?;
     let omit = |send, receive| Fault::Omit { process, send, receive };
     let byzantine = |to: Vec<ProcessId>, kind, strategy| Fault::Byzantine {
@@ -154,7 +138,6 @@ fn form_fault(shown: &Shown, action: FormAction) -> Result<Fault, String> {
         FormAction::CutOneWay => cut(false),
         FormAction::CutBothWays => cut(true),
         FormAction::HealLink => Fault::Heal { from, to, both: true },
-        FormAction::Partition => return Err("Assign the processes to groups first.".to_owned()),
     })
 }
 
@@ -166,8 +149,7 @@ pub(crate) fn form_actions(shown: &Shown) -> Vec<Action> {
 /// Groups of the fault form for the selection.
 pub fn fault_form_groups(shown: &Shown) -> Vec<GroupView> {
     let world = shown.world();
-    let partition = partition_group(shown, &world);
-    let Some(process) = target_process(shown) else { return vec![partition] };
+    let Some(process) = target_process(shown) else { return Vec::new() };
     let groups = [
         omission_group(shown, &world, process),
         byzantine_group(shown, &world, process),
@@ -175,7 +157,6 @@ pub fn fault_form_groups(shown: &Shown) -> Vec<GroupView> {
         crash_point_group(shown, &world, process),
         speed_group(&world, process),
         link_group(shown, &world, process),
-        partition,
     ];
     message_group(shown, &world).into_iter().chain(groups).collect()
 }
@@ -367,39 +348,6 @@ fn link_group(shown: &Shown, world: &World, process: ProcessId) -> GroupView {
     }
 }
 
-fn partition_group(shown: &Shown, world: &World) -> GroupView {
-    let draft = &shown.selection.draft;
-    let sides: Vec<FieldView> = ProcessId::all(world.plan().processes.min(MAX_LISTED_PROCESSES))
-        .map(|process| {
-            let side = draft.side_of.get(&process).copied().unwrap_or(0);
-            choice_field(
-                &format!("{}'s group", shown.names().of(process)),
-                "",
-                FieldId::Side(process),
-                to_strings(&SIDE_NAMES),
-                side,
-            )
-        })
-        .collect();
-    let mut fields = vec![in_transit_field(shown)];
-    let directions = to_strings(&["both ways", "only from lower to higher group numbers"]);
-    fields.push(choice_field(
-        "Direction",
-        "A one-way cut only blocks messages from a lower-numbered group to a higher-numbered one",
-        FieldId::OneWay,
-        directions,
-        draft.one_way.into(),
-    ));
-    fields.extend(sides);
-    GroupView {
-        name: "Split the network",
-        state: String::new(),
-        hint: "A process that isn't in any group keeps all of its links, so it can act as a bridge.",
-        fields,
-        acts: vec![form_button(shown, world, FormAction::Partition, "Split the network".into())],
-    }
-}
-
 /// Button of the form, with the reason if its fault is impossible now.
 fn form_button(shown: &Shown, world: &World, action: FormAction, name: String) -> QuickActionView {
     let refused = match form_fault(shown, action) {
@@ -434,11 +382,11 @@ pub(crate) fn apply_form_action(player: &mut Player, action: FormAction) {
     }
 }
 
-/// Closes More faults. On the page, a group that is left over would be drawn as the side of a partition.
+/// Closes More faults, and on the page forgets who was chosen to collude.
 pub fn close_fault_form(player: &mut Player) {
     player.view.panel = crate::player::message::Panel::None;
     if player.drawer.is_some() {
-        end_split(player);
+        player.selection.group = Set::new();
     }
 }
 
@@ -474,10 +422,6 @@ pub(crate) fn set_form_field(player: &mut Player, field_id: FieldId, value: i64)
         FieldId::Point => draft.crash_point_index = index.min(kind_count + 3),
         FieldId::Count => draft.effects_before_crash = u32::try_from(value).unwrap_or(0),
         FieldId::InTransit => draft.in_transit = cut_policy_at(value).unwrap_or_default(),
-        FieldId::OneWay => draft.one_way = value == 1,
-        FieldId::Side(process) => {
-            draft.side_of.insert(process, index.min(SIDE_NAMES.len() - 1));
-        }
         _ => return false,
     }
     true

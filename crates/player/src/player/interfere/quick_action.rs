@@ -29,16 +29,8 @@ impl Shown {
         let fault = |fault| Ok(Action::Fault(fault));
         match (quick_action, self.action_target()) {
             (QuickAction::HealAll, _) => fault(Fault::HealAll),
-            (QuickAction::Isolate, target) => {
-                let mut group = self.selection.group.clone();
-                if let (true, Target::Process(process)) = (group.is_empty(), target) {
-                    group.insert(process);
-                }
-                if group.is_empty() {
-                    return Err("First, select the processes to isolate.".to_owned());
-                }
-                fault(Fault::Isolate { group: group.into_iter().collect() })
-            }
+            (QuickAction::Isolate, Target::Process(process)) => fault(Fault::Isolate { group: vec![process] }),
+            (QuickAction::Isolate, _) => Err("First, select the process to isolate.".to_owned()),
             (QuickAction::Kill, Target::Message(message)) => fault(Fault::Drop { message }),
             (QuickAction::Kill, Target::Process(process)) => Ok(crash_action(self, process)),
             (QuickAction::Kill, Target::Link(from, to)) => fault(Fault::Cut { from, to, both: true }),

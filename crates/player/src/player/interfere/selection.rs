@@ -4,7 +4,6 @@ use crate::faults::Fault;
 use crate::model::{ProcessId, Set};
 use crate::player::Player;
 use crate::player::interfere::fault_form::FaultForm;
-use crate::player::interfere::split::Split;
 use crate::player::lookup::messages_in_flight;
 use crate::player::message::SelectionMessage;
 use crate::scene::input::scene_input::Selection;
@@ -14,7 +13,7 @@ use crate::scene::words::sentence;
 #[derive(Clone, Debug, Default)]
 pub struct SelectionState {
     pub selection: Selection,
-    /// Processes chosen to be split off, or to act together.
+    /// Byzantine processes that are chosen to collude.
     pub group: Set<ProcessId>,
     /// Name of the variable whose explanation is shown.
     pub term: Option<&'static str>,
@@ -24,8 +23,10 @@ pub struct SelectionState {
     pub previewed_fault: Option<Fault>,
     /// Kind of request for which a value was typed, and that value.
     pub request_value: Option<(u8, u32)>,
-    /// Network split that is being prepared.
-    pub split: Split,
+    /// While a split is being chosen, the processes in the first box.
+    pub split: Option<Set<ProcessId>>,
+    /// Whether the run plays on once the card or the split closes.
+    pub(crate) resumes: bool,
     /// Fault form that is being filled in.
     pub draft: FaultForm,
 }
@@ -33,6 +34,7 @@ pub struct SelectionState {
 pub(crate) fn update_selection(player: &mut Player, message: SelectionMessage) {
     if matches!(message, SelectionMessage::Select(_) | SelectionMessage::Next(_)) {
         (player.selection.previewed_fault, player.selection.request_value) = (None, None);
+        player.selection.split = None;
         player.typed_texts.clear();
         player.earlier_values.clear();
     }

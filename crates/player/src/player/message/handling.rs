@@ -4,7 +4,7 @@
 
 use super::{
     ActMessage, DiagramMessage, OpenMessage, PanelMessage, PlayMessage, PlaybackMessage, PlayerInput, QuestionMessage,
-    RunMessage, SelectionMessage,
+    RunMessage, SelectionMessage, SplitMessage,
 };
 use crate::question::GivenAnswer;
 use crate::scene::input::scene_input::Selection;
@@ -56,7 +56,10 @@ impl PlayerInput {
                 Handling { answer: u16::from(*number).checked_sub(1), ..ACT }
             }
             PlayerInput::Act(_) | PlayerInput::Branch(_) => ACT,
-            PlayerInput::TypeText(..) => Handling { needs_tools: true, ..ACT },
+            PlayerInput::Split(SplitMessage::Toggle | SplitMessage::Move(_)) => Handling { needs_tools: true, ..MOVE },
+            PlayerInput::Split(SplitMessage::Apply | SplitMessage::Heal) | PlayerInput::TypeText(..) => {
+                Handling { needs_tools: true, ..ACT }
+            }
             PlayerInput::Script(_) => Handling { changes_run: true, is_act: true, ..TOOL },
             PlayerInput::Run(message) => run_row(message),
             PlayerInput::Diagram(message) => {
@@ -69,7 +72,6 @@ impl PlayerInput {
             | PlayerInput::Arena(_)
             | PlayerInput::Causality(_)
             | PlayerInput::Compare(_)
-            | PlayerInput::Split(_)
             | PlayerInput::Field(..)
             | PlayerInput::Lens(_)
             | PlayerInput::Exercise(_)

@@ -2,7 +2,6 @@
 
 use crate::faults::Fault;
 use crate::model::ProcessId;
-use crate::scene::draw::path::Point;
 use crate::scene::input::scene_input::Selection;
 use crate::sim::Action;
 
@@ -16,7 +15,7 @@ pub enum SelectionMessage {
     OnLink(ProcessId, ProcessId),
     /// Shows or hides the explanation of the variable with this name.
     Term(&'static str),
-    /// Puts a process into the group that is to be split off, or takes it out.
+    /// Puts a process into the group that colludes, or takes it out.
     ToggleGroup(ProcessId),
     /// Shows what this fault would hit. `None` ends the preview.
     Preview(Option<Fault>),
@@ -55,7 +54,7 @@ pub enum QuickAction {
     Now,
     /// The first request that the process takes.
     Request,
-    /// Cut the chosen processes off from all others.
+    /// Cut the process off from all others, or move it to the other side of a partition.
     Isolate,
     HealAll,
     /// Recover the process with nothing of what it had stored.
@@ -78,11 +77,10 @@ pub enum FormAction {
     CutOneWay,
     CutBothWays,
     HealLink,
-    Partition,
 }
 
 /// Every action of the fault form, with the name under which the search finds it.
-pub const FORM_ACTIONS: [(FormAction, &str); 14] = [
+pub const FORM_ACTIONS: [(FormAction, &str); 13] = [
     (FormAction::OmitSending, "Send omission: the process loses messages that it sends"),
     (FormAction::OmitReceiving, "Receive omission: the process loses messages that reach it"),
     (FormAction::OmitBoth, "Send and receive omission: the process loses messages both ways"),
@@ -96,18 +94,17 @@ pub const FORM_ACTIONS: [(FormAction, &str); 14] = [
     (FormAction::CutOneWay, "Cut the link one way"),
     (FormAction::CutBothWays, "Cut the link both ways"),
     (FormAction::HealLink, "Heal the link both ways"),
-    (FormAction::Partition, "Split the network into groups"),
 ];
 
 /// Messages that choose the sides of a network split.
 #[derive(Clone, Debug, PartialEq)]
 pub enum SplitMessage {
-    /// Shows the controls for choosing sides, with the selected process on one side, or hides them.
+    /// Shows the two boxes, or closes them without a change.
     Toggle,
-    /// Puts a process on the chosen side, or on the other.
-    Tick(ProcessId),
-    /// A line drawn through the arena, and the processes on one side of it.
-    Line([Point; 2], Vec<ProcessId>),
+    /// Moves a process to the other box.
+    Move(ProcessId),
     /// Splits the network as it was chosen.
     Apply,
+    /// Heals every link instead.
+    Heal,
 }

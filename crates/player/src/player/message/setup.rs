@@ -79,8 +79,6 @@ pub enum FieldId {
     /// The other end of the link.
     Peer,
     InTransit,
-    OneWay,
-    Side(ProcessId),
     /// A setting of an exported picture.
     Figure(ExportField),
 }

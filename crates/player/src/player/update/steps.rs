@@ -6,6 +6,7 @@ use crate::player::player::Notice;
 use crate::player::questions::asked::{interpret_as_answer, refresh_question};
 use crate::player::run_page::drawer::{needs_drawer, refuse_tools};
 use crate::player::run_page::footer::stops::record_to_outcome;
+use crate::player::run_page::menus::card::follow_card;
 use crate::player::run_page::menus::inspector::selection_sentence;
 use crate::player::run_page::overlay::summary::record_seen;
 use crate::player::run_page::playground::clock::run_clock;
@@ -22,6 +23,8 @@ pub struct Before {
     lens: Option<ProcessId>,
     selection: Selection,
     spoken: String,
+    was_waiting: bool,
+    was_playing: bool,
 }
 
 /// Where the run was before a change.
@@ -67,6 +70,8 @@ impl Player {
             lens: self.lens.process,
             selection: self.selection.selection,
             spoken: self.feedback.spoken.clone(),
+            was_waiting: self.waits_for_user(),
+            was_playing: self.playback.playing,
         }
     }
 
@@ -142,6 +147,7 @@ impl Player {
 
     /// Rebuilds what is visible, and tells screen readers what has changed.
     pub fn finish(&mut self, before: &Before, input: Option<&PlayerInput>) {
+        follow_card(self, before.was_waiting, before.was_playing, input);
         record_seen(self);
         self.refresh_visible(!matches!(input, Some(PlayerInput::Playback(PlaybackMessage::Tick(_)))));
         self.announce_changes(before, input.is_some_and(|input| input.handling().is_act));

@@ -167,7 +167,7 @@ impl Geometry {
         };
         let plan = match screen {
             Screen::Card => TablePlan::default(),
-            Screen::Phone => geometry.divide_vertically(options, &planner, input.names()),
+            Screen::Phone => geometry.divide_vertically(&planner, input.names()),
             Screen::Laptop | Screen::Room => geometry.divide_horizontally(input, outline, options, &planner, has_shape),
         };
         (geometry, plan)
@@ -193,7 +193,6 @@ impl Geometry {
             .map(|width| (width * sizes.scale).min(options.table_share.unwrap_or(MAX_LIVE_SHARE) * self.width));
         let plan = planner.beside(fixed.unwrap_or(room), input.names());
         self.now = (self.width - side - fixed.unwrap_or(plan.extent.min(room)) - overhang).round();
-        self.make_room_for_card(options, self.width);
         self.table = Rect::new(self.now, 0.0, self.width - side - self.now, bottom);
         self.shape = has_shape.then(|| Rect::new(self.width - side + 8.0, 12.0, side - 16.0, (bottom - 24.0).max(1.0)));
         // Until the lanes have a start, roles are measured with their notes.
@@ -220,27 +219,14 @@ impl Geometry {
         plan
     }
 
-    fn divide_vertically(&mut self, options: &RunOptions, planner: &Planner<'_>, names: ProcessNames<'_>) -> TablePlan {
+    fn divide_vertically(&mut self, planner: &Planner<'_>, names: ProcessNames<'_>) -> TablePlan {
         let (sizes, bottom) = (self.sizes, self.height - self.sizes.legend);
         let min_diagram = sizes.min_diagram.max(0.36 * (bottom - sizes.header));
         let plan = planner.below(self.width, bottom - sizes.header - min_diagram - self.disc_radius(), names);
         self.now = (bottom - plan.extent - self.disc_radius()).max(sizes.header + 40.0).round();
-        self.make_room_for_card(options, bottom);
         self.table = Rect::new(0.0, self.now, self.width, (bottom - self.now).max(1.0));
         self.plot = Rect::new(0.0, sizes.header, self.width, self.now - sizes.header);
         plan
-    }
-
-    /// Ends the lanes early enough for the page's card, which reaches from the discs to `end`.
-    fn make_room_for_card(&mut self, options: &RunOptions, end: f32) {
-        if !options.picked.is_empty() {
-            self.now = self.now.min((end - self.sizes.card - self.disc_radius()).max(0.4 * end).round());
-        }
-    }
-
-    /// The top left corner of that card.
-    pub fn card_corner(&self) -> Point {
-        self.point(self.now + self.disc_radius() + 3.0, 0.0)
     }
 
     pub(super) fn axis_at(

@@ -93,8 +93,10 @@ pub struct RunOptions {
     pub has_zoom_control: bool,
     /// The room for the page's switch between the clocks, which is at the end of the legend, after that control.
     pub clock_switch_width: f32,
-    /// The events that are being compared. The page's card about them takes the table's place.
+    /// The events that are being compared.
     pub picked: Vec<u32>,
+    /// Whether the page has a card in the place of the table, or of whatever else is beside the network.
+    pub has_card: bool,
     /// Whether lanes move closer together than usual before any is left out.
     pub has_tight_lanes: bool,
     /// For a figure, the first event. The diagram then shows everything from there on, and nothing earlier.
@@ -202,6 +204,11 @@ pub struct QuestionMarks {
 }
 
 impl RunOptions {
+    /// Whether the diagram stands alone, with neither the table nor a card beside it.
+    pub(super) fn is_bare(&self) -> bool {
+        self.hides_table && !self.has_card
+    }
+
     /// Whether the diagram follows a playground's clock. It doesn't while older events have to stay in view.
     pub(super) fn is_scrolling_live(&self) -> bool {
         self.clock.is_some() && self.highlighted.is_empty() && self.kept_in_view.is_empty()

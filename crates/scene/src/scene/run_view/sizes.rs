@@ -18,8 +18,6 @@ pub struct Sizes {
     pub legend: f32,
     /// The width of the page's zoom control. `static/timeline.css` has the same.
     pub zoom_control: f32,
-    /// The least length along time of the page's card about two events.
-    pub card: f32,
     pub disc_radius: f32,
     pub min_lane_pitch: f32,
     pub max_lane_pitch: f32,
@@ -40,7 +38,6 @@ const LAPTOP: Sizes = Sizes {
     header: 42.0,
     legend: 28.0,
     zoom_control: 230.0,
-    card: 340.0,
     disc_radius: 20.0,
     min_lane_pitch: 30.0,
     max_lane_pitch: 150.0,
@@ -56,7 +53,6 @@ const PHONE: Sizes = Sizes {
     header: 32.0,
     legend: 42.0,
     zoom_control: 132.0,
-    card: 190.0,
     disc_radius: 17.0,
     min_lane_pitch: 68.0,
     max_lane_pitch: 190.0,
@@ -77,7 +73,6 @@ const PROJECTOR: Sizes = Sizes {
     header: 60.0,
     legend: 44.0,
     zoom_control: 400.0,
-    card: 520.0,
     disc_radius: 26.0,
     min_lane_pitch: 42.0,
     max_lane_pitch: 220.0,

@@ -7,7 +7,7 @@ use crate::player::PlayerInput;
 use crate::player::message::{
     ActMessage, ArenaMessage, BranchMessage, CausalityMessage, CompareMessage, DiagramMessage, FORM_ACTIONS,
     LaneMessage, LensMessage, OpenMessage, Panel, PanelMessage, PinMessage, PlaybackMessage, QuestionMessage,
-    QuickAction, RunMessage, SelectionMessage, Tool, ViewMessage,
+    QuickAction, RunMessage, SelectionMessage, SplitMessage, Tool, ViewMessage,
 };
 use crate::scene::input::arrangement::ArenaLayout;
 use crate::scene::run_view::options::Picture;
@@ -102,7 +102,7 @@ fn fault_commands() -> Vec<Command> {
         fault_command("Duplicate the message", &["u"], QuickAction::Double),
         fault_command("Fire the process's timer now", &["t"], QuickAction::Now),
         fault_command("Send a request", &["w"], QuickAction::Request),
-        fault_command("Split the network, with the selected processes on one side", &["i"], QuickAction::Isolate),
+        command("Faults and requests", "Split the network", &["i"], SplitMessage::Toggle),
         fault_command("Heal every link", &["Shift+|", "\\"], QuickAction::HealAll),
         command(
             "Faults and requests",

@@ -78,16 +78,6 @@ fn a_script_that_turns_the_narration_on_closes_the_drawer() {
 }
 
 #[test]
-fn processes_that_collude_are_not_drawn_as_a_partition() {
-    let mut session = on_page();
-    session.handle(PanelMessage::Show(Panel::Interfere));
-    session.handle(SelectionMessage::ToggleGroup(ProcessId(1)));
-    assert_eq!((session.selection.group.len(), session.dragged_partition()), (1, None));
-    session.handle(Input::Close);
-    assert_eq!(session.dragged_partition(), None);
-}
-
-#[test]
 fn the_keys_of_the_tools_are_refused_until_the_question_is_answered() {
     let mut session = on_page();
     session.handle(QuestionMessage::Open(QuestionRef::parse("raft/deposed-leader/1").unwrap()));

@@ -1,7 +1,6 @@
 //! Closes whatever is on top, which may belong to any feature.
 
 use crate::player::interfere::fault_form::close_fault_form;
-use crate::player::interfere::split::end_split;
 use crate::player::message::Panel;
 use crate::player::replay::stop_opening;
 use crate::scene::input::scene_input::Selection;
@@ -35,8 +34,8 @@ impl Session {
             features.explore.open();
         } else if page.lies_over_run() || page.has_own_runs() && player.view.presenting.is_none() {
             self.set_page(Page::Run);
-        } else if player.selection.split.open || player.drawer.is_some() && !player.selection.group.is_empty() {
-            end_split(player);
+        } else if player.selection.split.is_some() {
+            player.selection.split = None;
         } else if player.causality.pinned.take().is_some() {
             player.selection.selection = Selection::Nothing;
         } else if player.view.looks.moving {

@@ -380,9 +380,9 @@ fn process_buttons(shown: &Shown, process: ProcessId) -> Vec<QuickActionView> {
     let mut group: Set<ProcessId> = shown.selection.group.clone();
     group.insert(process);
     let colluders: Vec<ProcessId> = group.into_iter().collect();
-    let isolate = Fault::Isolate { group: colluders.clone() };
+    let isolate = Fault::Isolate { group: vec![process] };
     buttons.push(fault(
-        &sentence::capital(&sentence::split(&colluders, world.plan().processes, shown.names())),
+        &sentence::capital(&sentence::split(&[process], world.plan().processes, shown.names())),
         "",
         isolate,
     ));

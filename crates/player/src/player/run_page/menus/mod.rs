@@ -1,5 +1,6 @@
 //! The menus of a process, a link, and a message: their details, and the actions that they offer.
 
+pub(crate) mod card;
 pub mod choices;
 pub mod clock;
 pub mod inspector;

@@ -69,9 +69,9 @@ fn process_menu(shown: &Shown, process: ProcessId) -> SelectionMenu {
     };
     faults.push(match other_side(&world, process) {
         Some(_) => {
-            quick_choice(shown, "Move to the other side".to_owned(), GlyphKind::IconKnife, "i", QuickAction::Isolate)
+            quick_choice(shown, "Move to the other side".to_owned(), GlyphKind::IconKnife, "", QuickAction::Isolate)
         }
-        None => fault("Isolate", GlyphKind::IconKnife, "i", Fault::Isolate { group: vec![process] }),
+        None => fault("Isolate", GlyphKind::IconKnife, "", Fault::Isolate { group: vec![process] }),
     });
     if host.is_some_and(|host| host.stable.is_some()) {
         let name = "Restart with an empty disk".to_owned();

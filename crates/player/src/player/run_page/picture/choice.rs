@@ -8,8 +8,6 @@ use crate::scene::run_view::outline::Outline;
 use crate::scene::run_view::state::state_view;
 use crate::scene::run_view::{RunPicture, run_view};
 
-use crate::faults::Fault;
-use crate::player::message::Panel;
 use crate::player::run_page::picture::outline::outline;
 use crate::player::run_page::picture::side_chart;
 use crate::player::shown::Shown;
@@ -90,19 +88,6 @@ impl Shown {
         self.reveal_limit().is_none() && self.comparison.compare.is_none()
     }
 
-    /// Whether a line through the Network picture partitions the processes.
-    pub fn may_split(&self) -> bool {
-        self.is_watched() && !self.has_goal() && self.lens.process.is_none()
-    }
-
-    /// The partition that the line which is being dragged would make, or the processes that were clicked with Shift.
-    pub fn dragged_partition(&self) -> Option<Fault> {
-        let group: Vec<_> = self.selection.group.iter().copied().collect();
-        let has_two_sides = (1..usize::from(self.recording().plan().processes)).contains(&group.len());
-        // More faults keeps the processes that collude in the same group.
-        (has_two_sides && self.view.panel != Panel::Interfere).then_some(Fault::Isolate { group })
-    }
-
     /// The words that the headline colors as the picture does. Only Network has fills, and a question has no colors.
     pub fn colored_words(&self) -> Vec<(String, Hue)> {
         if self.reveal_limit().is_some() {
@@ -121,7 +106,7 @@ impl Shown {
         size: (f32, f32),
     ) -> RunPicture {
         let mut picture = self.draw_without_chart(input, outline, options, size);
-        if self.side_pane() == Some(Picture::Chart) {
+        if self.side_pane() == Some(Picture::Chart) && !options.has_card {
             side_chart::draw(self, input.world.now(), options, &mut picture);
         }
         picture
@@ -137,7 +122,7 @@ impl Shown {
         size: (f32, f32),
     ) -> RunPicture {
         match self.picture() {
-            _ if let Some(pane) = self.side_pane() => {
+            _ if let Some(pane) = self.side_pane().filter(|_| !options.has_card) => {
                 let has_state_beside = pane == Picture::State;
                 let has_chart_beside = pane == Picture::Chart;
                 let hides_table = options.hides_table || pane == Picture::Wide;

@@ -83,8 +83,7 @@ pub fn landmarks_at(shown: &Shown, event: u32) -> Landmarks {
 pub fn add_watch_marks(shown: &Shown, options: &mut RunOptions) {
     let has_menu =
         matches!(shown.selection.selection, Selection::Process(_) | Selection::Message(_) | Selection::Link(..));
-    options.preview =
-        shown.selection.previewed_fault.clone().filter(|_| has_menu).or_else(|| shown.dragged_partition());
+    options.preview = shown.selection.previewed_fault.clone().filter(|_| has_menu);
     if shown.is_live() {
         options.told_process = told(shown).and_then(|told| told.process);
         options.motion = motion(shown);

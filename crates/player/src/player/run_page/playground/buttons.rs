@@ -8,6 +8,7 @@ use super::clock::{is_full, is_quiet};
 use crate::faults::Fault;
 use crate::model::{ProcessId, RoleStyle};
 use crate::player::interfere::quick_action::crash_action;
+use crate::player::interfere::split::default_split;
 use crate::player::message::PlayButton;
 use crate::player::run_page::menus::choices::{MenuChoice, action_choice};
 use crate::player::run_page::menus::requests::{accepted_argument, request_name};
@@ -66,11 +67,8 @@ pub fn button(shown: &Shown, button: PlayButton) -> Option<MenuChoice> {
             fault("Heal".to_owned(), GlyphKind::IconRelease, Fault::HealAll)
         }
         PlayButton::PartitionOrHeal => {
-            // Where processes have different jobs, a minority of all of them would be an arbitrary mix.
-            let view = world.algorithm().view_spec();
-            let is_alone = view.playground.target.is_some() || !view.tiers.is_empty();
             let target = modeled_crash(shown).map_or_else(|| target(shown), |(process, _)| process);
-            let group = if is_alone { vec![target] } else { minority_with(target, process_count) };
+            let group = default_split(shown);
             fault(format!("Partition {}", shown.names().of(target)), GlyphKind::IconKnife, Fault::Isolate { group })
         }
         PlayButton::CrashOrRestart => {
@@ -113,7 +111,7 @@ pub fn button(shown: &Shown, button: PlayButton) -> Option<MenuChoice> {
 }
 
 /// The algorithm's own crash, at the target or else at the first process that is still in service.
-fn modeled_crash(shown: &Shown) -> Option<(ProcessId, Action)> {
+pub(crate) fn modeled_crash(shown: &Shown) -> Option<(ProcessId, Action)> {
     let world = shown.world();
     let candidates = [target(shown)].into_iter().chain(ProcessId::all(world.plan().processes.min(MAX_ASKED)));
     let mut crashes = candidates.map(|process| (process, crash_action(shown, process)));
@@ -130,11 +128,4 @@ pub fn request_every(shown: &Shown, interval_ms: u32) -> Option<Action> {
     let world = shown.world();
     let offer = world.automatic_requests().map(|(offer, _)| offer).or_else(|| main_offer(&**world.algorithm()))?;
     Some(Directive::AutomaticRequests { offer, interval_ms }.action())
-}
-
-/// The largest minority that starts with this process.
-fn minority_with(first: ProcessId, process_count: u16) -> Vec<ProcessId> {
-    let size = (process_count.saturating_sub(1) / 2).max(1);
-    let is_member = |process: &ProcessId| (process.0 + process_count - first.0) % process_count < size;
-    ProcessId::all(process_count).filter(is_member).collect()
 }

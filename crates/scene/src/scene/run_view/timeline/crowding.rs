@@ -58,7 +58,7 @@ fn fade_crowd(arrows: &mut [Arrow], input: &SceneInput<'_>, options: &RunOptions
     }
     // A figure, a bare diagram, a question, a cut, and a log are about all of their messages.
     let is_about_step =
-        options.first_event.is_none() && !options.hides_table && options.question.is_none() && options.cuts.is_empty();
+        options.first_event.is_none() && !options.is_bare() && options.question.is_none() && options.cuts.is_empty();
     if is_about_step && !input.recording.algorithm().is_plain_record() {
         focus_on_actor(arrows, input, options, geometry);
     }
@@ -101,7 +101,7 @@ pub(super) fn is_busy(arrows: &[Arrow], input: &SceneInput<'_>, options: &RunOpt
 
 fn may_omit_details(input: &SceneInput<'_>, options: &RunOptions, geometry: &Geometry) -> bool {
     is_at_rest(input, options, geometry)
-        && !options.hides_table
+        && !options.is_bare()
         && options.cuts.is_empty()
         && !input.recording.algorithm().is_plain_record()
 }
