@@ -51,9 +51,7 @@ test("on every screen, the buttons of a message at the bottom of a lecture take 
   await page.locator(".answer").first().waitFor();
   await press(page, "PageDown", "PageDown", "PageDown");
 
-  const event = await orrery(page, "event");
   await onEachScreen(page, SCREENS, async ({ name }) => {
-    // Each popover opens in another place.
     for (const id of await page.locator(".canvas-marks > [id^=mark-]").evaluateAll((all) => all.map(({ id }) => id))) {
       await page.locator(`#${id}`).dispatchEvent("click");
       await page.locator(".popover").waitFor();
@@ -61,13 +59,11 @@ test("on every screen, the buttons of a message at the bottom of a lecture take 
       assert.deepEqual(await coveredControls(page), [], `${id} at ${name}`);
       await press(page, "Escape");
     }
-
-    await page.locator(".canvas-marks").getByRole("button", { name: /^DECISION.* from A to B/ }).dispatchEvent("click");
-    await clickOn(page, page.getByRole("button", { name: "Go back to before it arrived" }));
-    assert.ok((await orrery(page, "event")) < event, name);
-    if (await page.locator(".popover").isVisible()) await press(page, "Escape");
-    await orrery(page, "seek", event);
   });
+
+  await page.locator(".canvas-marks").getByRole("button", { name: /^DECISION.* from A to B/ }).dispatchEvent("click");
+  await clickOn(page, page.getByRole("button", { name: "Drop" }));
+  assert.equal((await orrery(page, "forks")).length, 2);
 });
 
 test("on every screen, the legend and the drawer of a presentation take clicks, and so do the presenter's buttons", async (t) => {

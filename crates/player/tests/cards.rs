@@ -1,11 +1,16 @@
 //! The cards beside the picture, and the two boxes in which the network is split.
 
-use orrery_player::player::Player;
-use orrery_player::player::message::{BranchMessage, PlaybackMessage, SelectionMessage, SplitMessage};
+use orrery_player::player::message::{
+    BranchMessage, CausalityMessage, PlaybackMessage, SelectionMessage, SplitMessage,
+};
+use orrery_player::player::run_page::menus::choices::MenuChoice;
+use orrery_player::player::run_page::menus::selection::selection_menu;
+use orrery_player::player::{Player, PlayerInput};
 use orrery_scene::scene::input::scene_input::Selection;
+use orrery_scene::scene::run_view::options::Screen;
 use orrery_sim::model::ProcessId;
 
-use crate::clocks::{playground, scenario};
+use crate::clocks::{draw, playground, scenario};
 
 const A: ProcessId = ProcessId(0);
 
@@ -74,7 +79,7 @@ fn the_boxes_say_their_sizes_cannot_be_emptied_and_start_from_the_present_sides(
 #[test]
 fn a_card_or_a_split_pauses_the_run_and_closing_it_resumes_only_a_run_that_was_playing() {
     let select = |selection| SelectionMessage::Select(selection).into();
-    let pairs: [[orrery_player::player::PlayerInput; 2]; 3] = [
+    let pairs: [[PlayerInput; 2]; 3] = [
         [select(Selection::Process(A)), select(Selection::Nothing)],
         [SplitMessage::Toggle.into(), SplitMessage::Toggle.into()],
         [SplitMessage::Toggle.into(), SplitMessage::Apply.into()],
@@ -102,4 +107,59 @@ fn a_step_while_a_card_is_open_keeps_the_run_paused() {
     player.handle(PlaybackMessage::Step(1));
     player.handle(SelectionMessage::Select(Selection::Nothing));
     assert!(!player.playback.playing);
+}
+
+fn choice(player: &Player, name: &str) -> Option<MenuChoice> {
+    selection_menu(player)?.groups.into_iter().flatten().find(|choice| choice.name == name)
+}
+
+#[test]
+fn a_payment_that_has_arrived_can_be_delayed_until_the_marker_overtakes_it() {
+    let mut player = scenario("chandy-lamport", "two-banks", 5);
+    let payment = player.recording().row(3).unwrap().message;
+    player.handle(SelectionMessage::Select(Selection::Message(payment)));
+    assert_eq!(choice(&player, "Allow overtaking"), None);
+
+    let delay = choice(&player, "Delay").unwrap();
+    assert!(delay.keeps_card);
+    player.handle(delay.message);
+    assert_eq!(player.playback.event, 3, "the delay takes the place of the arrival");
+    player.record_to(20);
+    assert!(player.recording().head().violations().is_empty());
+
+    let overtaking = choice(&player, "Allow overtaking").unwrap();
+    assert!(overtaking.effect.unwrap().contains("holds up later messages from A to B"));
+    player.handle(overtaking.message);
+    player.record_to(20);
+    assert!(!player.recording().head().violations().is_empty());
+}
+
+#[test]
+fn an_events_card_cuts_straight_through_it_without_opening_a_tool() {
+    let mut player = scenario("chandy-lamport", "two-banks", 5);
+    player.handle(SelectionMessage::Select(Selection::Event(3)));
+    assert!(player.has_card());
+    player.handle(choice(&player, "Cut here").unwrap().message);
+    assert_eq!(player.causality.cut, Some(player.recording().causal_order().frontier_at(3)));
+    assert_eq!(player.open_tool(), None);
+}
+
+#[test]
+fn dragging_a_snapshots_cut_moves_only_the_handle_that_was_dragged() {
+    let mut player = scenario("chandy-lamport", "two-banks", 5);
+    player.handle(CausalityMessage::Cut(A, 1));
+    // B recorded its state at step 2, and has had two events since.
+    let b = ProcessId(1);
+    let cut = player.causality.cut.clone().unwrap();
+    assert_eq!([cut.of(A), cut.of(b)], [1, player.recording().causal_order().frontier_at(2).of(b)]);
+    assert_eq!(player.open_tool(), None);
+}
+
+#[test]
+fn rafts_lanes_get_70_percent_of_the_width_unless_a_variable_would_have_to_go() {
+    let picture = |id| draw(&scenario("raft", id, 5), (Screen::Laptop, (1366.0, 430.0)));
+    for id in ["two-crowns", "cold-start", "leader-crashes", "split-vote", "deposed-leader", "figure-8"] {
+        assert!(picture(id).geometry.now >= 0.7 * 1366.0, "{id}");
+    }
+    assert!(picture("lagging-follower").table.columns.iter().any(|it| it.column.name == "nextIndex"));
 }

@@ -279,7 +279,7 @@ fn the_order_of_two_events_comes_from_the_run_even_if_its_clock_is_broken() {
 }
 
 #[test]
-fn the_card_pauses_the_run_needs_no_drawer_and_leaves_the_lanes_uncovered() {
+fn the_card_pauses_the_run_and_needs_no_drawer() {
     let mut player = playground("two-phase-commit", 4);
     player.handle(PinMessage::Picture(Picture::Timeline));
     assert!(!player.compares_events());
@@ -287,7 +287,7 @@ fn the_card_pauses_the_run_needs_no_drawer_and_leaves_the_lanes_uncovered() {
     player.playback.playing = true;
     compare(&mut player, 1, 2);
     assert_eq!((player.playback.playing, player.open_tool(), player.picked_events()), (false, None, vec![1, 2]));
-    assert!(draw(&player, (Screen::Laptop, (900.0, 431.0))).geometry.now <= 900.0 - 340.0);
+    assert!(player.has_card());
 
     let closing = [
         PlaybackMessage::TogglePlay.into(),

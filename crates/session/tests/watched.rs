@@ -174,9 +174,10 @@ fn a_message_on_its_way_can_be_lost() {
     let touched = selection_menu(&session).expect("it is on its way");
     let names: Vec<&str> = touched.groups[0].iter().map(|choice| choice.name.as_str()).collect();
     assert_eq!(names, ["Deliver now", "Delay", "Drop", "Hold", "Duplicate"]);
-    // Once it has arrived nothing can be done to it.
+    // Once it has arrived, it can still be delayed or dropped.
     session.handle(PlaybackMessage::Seek(20));
-    assert_eq!(selection_menu(&session), None);
+    let arrived = selection_menu(&session).expect("it has a menu").groups.concat();
+    assert_eq!(arrived.iter().map(|choice| choice.name.as_str()).collect::<Vec<_>>(), ["Delay", "Drop"]);
 }
 
 #[test]

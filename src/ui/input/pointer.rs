@@ -84,7 +84,7 @@ impl App {
             browser::element(POPOVER_ID).iter().for_each(browser::scroll_into_sight);
         });
         // A finger cannot hover, so a tap shows the tooltip, unless it answers or opens a menu.
-        self.show_mark_tooltip(mark.filter(|_| !is_answer && is_event), event);
+        self.show_mark_tooltip(mark.filter(|_| !is_answer && is_event && !self.session.borrow().has_card()), event);
     }
 
     /// Message that moves the cut of a question's answer to the pressed point of a lane.

@@ -106,7 +106,11 @@ impl App {
         match session.question_view().and_then(|question| question.cut) {
             Some(cut) => (cut.lanes.get(process.index()) != Some(&count))
                 .then(|| QuestionMessage::MoveCut(process, count).into()),
-            None => (session.causality.cut.as_ref()?.of(process) != count)
+            None => session
+                .causality
+                .cut
+                .as_ref()
+                .is_none_or(|cut| cut.of(process) != count)
                 .then(|| CausalityMessage::Cut(process, count).into()),
         }
     }

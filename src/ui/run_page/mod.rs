@@ -167,6 +167,7 @@ pub fn click_message(session: &Session, hit: HitTarget) -> Option<Input> {
         HitTarget::Seam(_) if session.offers_moves() => {
             session.world().cuts().next().map_or(Selection::Nothing, |(from, to, _)| Selection::Link(from, to))
         }
+        HitTarget::Event(event) if session.explains_events() => Selection::Event(event),
         HitTarget::Event(event) if session.is_watched() => return Some(PlaybackMessage::Seek(event).into()),
         _ => Selection::Nothing,
     };

@@ -1,4 +1,4 @@
-//! The card of a message, a process, or a link. Its actions come first, so that they never need a scroll.
+//! The card of a message, a process, a link, or an event. Its actions come first, so that they never need a scroll.
 
 use yew::prelude::*;
 
@@ -70,6 +70,7 @@ pub fn popover(session: &Session, dispatch: &Callback<Input>) -> Html {
                     { notes.map(|note| html! { <p>{ with_names(session, &note) }</p> }).collect::<Html>() }
                 </div>
             }
+            if !view.reason.is_empty() { <p class="popover-reason">{ with_names(session, &view.reason) }</p> }
             { contents }
             if let Some(contents) = folded.filter(|_| !view.sections.is_empty()) {
                 <details id={VARIABLES_ID} class="popover-variables">
@@ -186,9 +187,10 @@ fn value(entry: &Entry) -> Html {
 }
 
 fn action(session: &Session, index: usize, choice: &MenuChoice, dispatch: &Callback<Input>) -> Html {
-    // Going back in time leaves the popover open, because the message can be changed there. A panel needs the selection.
+    // A panel needs the selection.
     let onclick = match choice.message {
-        PlayerInput::Playback(_) | PlayerInput::Panel(_) => on_click_send(dispatch, choice.message.clone()),
+        PlayerInput::Panel(_) => on_click_send(dispatch, choice.message.clone()),
+        _ if choice.keeps_card => on_click_send(dispatch, choice.message.clone()),
         _ => on_choose_input(dispatch, popover::input_of(session, choice), choice.plays_on),
     };
     // Requests come and go while a playground runs, and a field has to stay with its own.

@@ -6,10 +6,12 @@ use crate::model::ProcessId;
 use crate::player::Shown;
 use crate::player::events::pair::{PairView, PickedEvent};
 use crate::player::message::SelectionMessage;
+use crate::player::run_page::menus::selection::cut_here;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::input::scene_input::Selection;
 use crate::session::Input;
 use crate::ui::run_page::heading::{with_names, with_plain_names};
+use crate::ui::run_page::menus::on_choose;
 use crate::ui::widgets::buttons::button;
 use crate::ui::widgets::disclosure::Disclosure;
 use crate::ui::widgets::icon::icon;
@@ -25,6 +27,12 @@ pub fn pair_card(shown: &Shown, dispatch: &Callback<Input>) -> Html {
                 { button(dispatch, close, "", "Stop comparing", icon(GlyphKind::IconClose)) }
             </div>
             { timestamps(shown, &view) }
+            if let [only] = view.events.as_slice() {
+                if shown.explains_events() && shown.lens.process.is_none() {
+                    <button type="button" class="boxed" onclick={on_choose(dispatch, &cut_here())}>{ "Cut here" }</button>
+                }
+                <p>{ with_names(shown, &shown.narration(only.event).reason) }</p>
+            }
             for reason in view.reasons.iter() { <p>{ reason.clone() }</p> }
             <ul class="picked">
                 for picked in view.events.iter() {

@@ -38,7 +38,7 @@ pub const NARROW_WINDOW_QUERY: &str = "(max-width: 720px)";
 const HANDLE_SIZE: f32 = 32.0;
 /// A lane counts as visible when it is this far from the edge of a picture that scrolls, in pixels.
 const LANE_MARGIN: f32 = 32.0;
-/// Beside the drawer, a live table leaves this many pixels to the picture and its discs, within these shares of the width.
+/// Beside the drawer and the network, a live table leaves this many pixels to the picture and its discs, within these shares of the width.
 const WIDTH_BESIDE_TABLE: f32 = 640.0;
 const TABLE_SHARES: (f32, f32) = (0.36, 0.5);
 
@@ -211,7 +211,7 @@ impl PictureCanvas {
         let Some(watching) = tools::watching() else { return run_view(&input, &outline(shown), &options, size) };
         if shown.is_live() {
             let share = (1.0 - WIDTH_BESIDE_TABLE / size.0).max(TABLE_SHARES.0).min(TABLE_SHARES.1);
-            options.table_share = shown.open_tool().map(|_| share);
+            options.table_share = shown.open_tool().filter(|_| shown.picture() != Picture::Timeline).map(|_| share);
             let clock = (watching.live_clock)(shown);
             // With reduced motion, the picture jumps from one event to the next.
             options.clock =
@@ -225,6 +225,10 @@ impl PictureCanvas {
         options.has_zoom_control = shown.has_side_switch();
         options.clock_switch_width = screen.clock_switch_width(shown.clock_kinds().len());
         options.picked = shown.picked_events();
+        options.may_drag_snapshot = shown.offers_moves();
+        if let (true, Selection::Event(event)) = (shown.has_event_card(), shown.selection.selection) {
+            options.highlighted.insert(event);
+        }
         (watching.draw_picture)(shown, &input, &outline(shown), &options, size)
     }
 

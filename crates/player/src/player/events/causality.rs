@@ -9,7 +9,7 @@ use crate::model::ProcessId;
 use crate::model::late_code::Slot;
 use crate::player::Player;
 use crate::player::cache::Cache;
-use crate::player::events::cut::{cut_at, cut_at_state, move_cut_handle};
+use crate::player::events::cut::{cut_at, cut_at_state, drag_cut, is_on_event_card, move_cut_handle};
 use crate::player::events::slide::{slide_event_by, slide_event_to};
 use crate::player::lookup::alarm_steps;
 use crate::player::message::{CausalityMessage, Panel};
@@ -409,6 +409,10 @@ pub(crate) fn update_causality(player: &mut Player, message: CausalityMessage) {
         CausalityMessage::Pin => {
             player.causality.pinned = if player.causality.pinned == Some(event) { None } else { Some(event) }
         }
+        CausalityMessage::CutHere if is_on_event_card(player) => {
+            let cut = player.recording().causal_order().frontier_at(event);
+            cut_at_state(player, cut);
+        }
         CausalityMessage::CutHere => {
             let point = player.recording().causal_order().point(event);
             let process = point.map_or(ProcessId(0), |point| point.process);
@@ -425,7 +429,7 @@ pub(crate) fn update_causality(player: &mut Player, message: CausalityMessage) {
             player.causality.cut = Some(cut);
         }
         CausalityMessage::NoCut => player.causality.cut = None,
-        CausalityMessage::Cut(process, nth) => cut_at(player, process, nth),
+        CausalityMessage::Cut(process, nth) => drag_cut(player, process, nth),
         CausalityMessage::Handle(by) => move_cut_handle(player, by),
         CausalityMessage::Slide(by) => slide_event_by(player, by),
         CausalityMessage::SlideTo(event, place) => slide_event_to(player, event, place),

@@ -11,6 +11,7 @@ use crate::player::lookup::{last_in_cut, messages_in_flight};
 use crate::player::shown::Shown;
 use crate::scene::input::causal_overlay::CutOverlay;
 use crate::scene::input::scene_input::Selection;
+use crate::scene::run_view::timeline::cuts::snapshot_events;
 use crate::sim::NO_MESSAGE;
 use crate::trace::MessageRow;
 
@@ -133,6 +134,27 @@ pub fn cut_at(player: &mut Player, process: ProcessId, nth: u32) {
         player.causality.cut_anchor = player.playback.event;
     }
     set_cut(player, cut, process);
+}
+
+/// Whether the card of an event is open without a tool. A cut that is made there goes straight through that event.
+pub(crate) fn is_on_event_card(shown: &Shown) -> bool {
+    matches!(shown.selection.selection, Selection::Event(_)) && shown.explains_events()
+}
+
+/// Like [`cut_at`], but a new cut begins as the one that a snapshot has recorded, if there is one.
+pub(crate) fn drag_cut(player: &mut Player, process: ProcessId, nth: u32) {
+    let now = player.playback.event;
+    if player.causality.cut.is_none()
+        && let Some(last) = snapshot_events(player.recording(), now.saturating_sub(MAX_REPLAYED_EVENTS)..=now)
+    {
+        let order = player.recording().causal_order();
+        let counts =
+            ProcessId::all(order.processes()).zip(last).map(|(process, event)| order.frontier_at(event).of(process));
+        let cut = Frontier(counts.collect());
+        drop(order);
+        cut_at_state(player, cut);
+    }
+    cut_at(player, process, nth);
 }
 
 /// Moves the cut's handle at the focused process by `by` events.

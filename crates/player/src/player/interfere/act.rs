@@ -13,6 +13,7 @@ use crate::player::run::branches::{TOO_MANY_FORKS, clean_fork_name};
 use crate::player::run::document::fork_length;
 use crate::player::run::other_fork::PAST_CHANGED_NOTICE;
 use crate::player::run::script::{RestOfScript, SCRIPT_KEPT, without_rest_of_script};
+use crate::player::run_page::menus::flight::act_earlier;
 use crate::player::shown::Shown;
 use crate::scene::input::scene_input::Selection;
 use crate::scene::input::timestamps::TimestampKind;
@@ -48,6 +49,7 @@ pub(crate) fn update_act(player: &mut Player, message: ActMessage) {
                 None => player.refuse(format!("Choice {number} in the Steps tool isn't available right now.")),
             }
         }
+        ActMessage::Earlier(event, action) => act_earlier(player, event, &action),
         ActMessage::Primary => apply_primary_action(player),
     }
 }

@@ -31,6 +31,8 @@ pub enum ActMessage {
     /// Applies an action of the fault form to the selection.
     Form(FormAction),
     Action(Action),
+    /// Goes back to this event, and applies the action there.
+    Earlier(u32, Action),
     /// The n-th possible row of the next-up list, from 1.
     Choose(u8),
     /// Performs the selected action, or else the first one of the next-up list.

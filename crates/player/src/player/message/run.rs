@@ -50,6 +50,8 @@ pub enum SetupMessage {
     Alike,
     /// Removes all clock offsets and drifts.
     PerfectClocks,
+    /// Lets messages overtake each other on every link.
+    AllowOvertaking,
 }
 
 /// Messages to a document that takes long to open.

@@ -61,6 +61,7 @@ impl Player {
             }
             SetupMessage::Alike => plan.links.clear(),
             SetupMessage::PerfectClocks => plan.clocks.clear(),
+            SetupMessage::AllowOvertaking => crate::sim::assumptions::set_fifo(&mut plan, false),
             SetupMessage::Seed(seed) => plan.seed = seed,
             SetupMessage::Network(id) => match Network::preset(&id) {
                 Some(network) => plan.network = network,

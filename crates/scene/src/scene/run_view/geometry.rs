@@ -26,6 +26,8 @@ const TIGHT_LANE_PITCH: f32 = 21.0;
 const PAIR_STRETCH: f32 = 1.7;
 /// Beside the Timeline, a live table takes at most this share of the picture. With its discs, that leaves 70% to the lanes.
 const MAX_LIVE_SHARE: f32 = 0.265;
+/// On the page, any other table takes at most this share together with its discs, unless its main columns need more.
+const MAX_TABLE_SHARE: f32 = 0.3;
 /// The side of the square in which a guide's figure shows its network.
 const SHAPE_SIDE: f32 = 300.0;
 const MAX_COLUMNS_BESIDE_SHAPE: usize = 3;
@@ -191,7 +193,9 @@ impl Geometry {
             .live_width
             .filter(|_| planner.is_live)
             .map(|width| (width * sizes.scale).min(options.table_share.unwrap_or(MAX_LIVE_SHARE) * self.width));
-        let plan = planner.beside(fixed.unwrap_or(room), input.names());
+        let is_on_page = fixed.is_none() && !options.is_exported && !has_shape;
+        let modest = is_on_page.then_some(MAX_TABLE_SHARE * self.width - overhang);
+        let plan = planner.beside(fixed.unwrap_or(room), modest, input.names());
         self.now = (self.width - side - fixed.unwrap_or(plan.extent.min(room)) - overhang).round();
         self.table = Rect::new(self.now, 0.0, self.width - side - self.now, bottom);
         self.shape = has_shape.then(|| Rect::new(self.width - side + 8.0, 12.0, side - 16.0, (bottom - 24.0).max(1.0)));

@@ -97,7 +97,7 @@ fn table_panel(
     let pairs = outline.samples.pairs.iter().collect();
     let plan =
         Planner { columns: &columns, pairs, mentioned: "log", max_columns: usize::MAX, is_live: false, pitch, sizes }
-            .beside(width - left, input.names());
+            .beside(width - left, None, input.names());
     let shown: Vec<StateColumn> = plan.columns.iter().map(|planned| planned.column).collect();
     let table = table_of(input, outline, &processes, &shown);
     let area = Rect::new(0.0, 0.0, width, sizes.header + pitch * processes.len() as f32);

@@ -81,6 +81,8 @@ pub struct RunOptions {
     /// Processes that keep their lane in a run with too many processes to show them all.
     pub pinned_lanes: Vec<ProcessId>,
     pub cuts: Vec<Cut>,
+    /// Whether the cut that a snapshot has recorded gets handles.
+    pub may_drag_snapshot: bool,
     /// A fault that the user is about to inject. The picture marks what it would hit.
     pub preview: Option<Fault>,
     /// How much of the scroll that follows a step is still to come, from 1 down to 0.

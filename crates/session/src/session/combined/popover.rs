@@ -9,13 +9,12 @@ use crate::faults::Fault;
 use crate::model::{MILLISECOND, ProcessId};
 use crate::player::Shown;
 use crate::player::interfere::typing::requests_for;
-use crate::player::message::{ActMessage, PlaybackMessage};
-use crate::player::run_page::menus::choices::{MenuChoice, last_event_in_flight};
+use crate::player::message::ActMessage;
+use crate::player::run_page::menus::choices::MenuChoice;
 use crate::player::run_page::menus::clock::{ClockChoice, clock_choices};
 use crate::player::run_page::menus::inspector::{VariableView, abridged_text, inspector};
 use crate::player::run_page::menus::selection::selection_menu;
 use crate::player::run_page::picture::outline::outline;
-use crate::scene::draw::display_list::HitTarget;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::input::scene_input::Selection;
 use crate::scene::run_view::options::Picture;
@@ -23,7 +22,7 @@ use crate::scene::words::{sentence, short};
 use crate::session::lesson::acts::move_name;
 use crate::session::session::Session;
 use crate::session::{ExerciseView, Input};
-use crate::sim::{Action, ColumnStyle, StateCell};
+use crate::sim::{Action, ColumnStyle, Narration, StateCell};
 
 /// A run with more processes than this doesn't give each of them a lane.
 const MAX_PROCESSES_WITH_LANES: u16 = 9;
@@ -35,6 +34,8 @@ pub struct Popover {
     pub title: String,
     /// Where the message is, or the role of the process.
     pub status: String,
+    /// For an event, the rule behind it.
+    pub reason: String,
     pub sections: Vec<Section>,
     /// Groups of actions. There are none during a question.
     pub actions: Vec<Vec<MenuChoice>>,
@@ -75,6 +76,10 @@ pub fn popover(session: &Session) -> Option<Popover> {
         Selection::Message(serial) => message_contents(shown, serial, session.offers_moves())?,
         Selection::Link(..) if session.offers_moves() => {
             Popover { title: selection_menu(shown)?.name, ..Popover::default() }
+        }
+        Selection::Event(event) if shown.has_event_card() => {
+            let Narration { headline, reason, .. } = shown.narration(event);
+            Popover { title: selection_menu(shown)?.name, status: headline, reason, ..Popover::default() }
         }
         _ => return None,
     };
@@ -122,14 +127,7 @@ fn actions(session: &Session) -> Vec<Vec<MenuChoice>> {
         let label = choice.shortcut.take().map(|key| session.workspace.keymap.key_label(&key));
         choice.shortcut = label.filter(|label| !label.is_empty());
     }
-    let Selection::Message(serial) = session.selection.selection else {
-        return menu.map_or_else(Vec::new, |menu| menu.groups);
-    };
-    let go_back = last_event_in_flight(session, HitTarget::Message(serial)).map(|event| {
-        let name = "Go back to before it arrived".to_owned();
-        vec![MenuChoice::new(name, GlyphKind::IconBack, PlaybackMessage::Seek(event).into())]
-    });
-    menu.map_or_else(|| go_back.into_iter().collect(), |menu| menu.groups)
+    menu.map_or_else(Vec::new, |menu| menu.groups)
 }
 
 /// The moves that the lesson's exercise allows on the selected message or process.
@@ -154,7 +152,18 @@ fn lesson_moves(session: &Session) -> Vec<MenuChoice> {
     for group in groups {
         for (target, action) in group.acts.into_iter().filter(|(_, action)| is_on_selection(action)) {
             let verb = move_name(group.verb);
-            let name = if is_message { verb } else { format!("{verb} {target}") };
+            let name = match action {
+                _ if is_message => verb,
+                Action::Fire { process, .. }
+                    if session.world().host(process).is_some_and(|host| host.timers.len() == 1) =>
+                {
+                    "Time out now".to_owned()
+                }
+                Action::Fire { timer, .. } => {
+                    format!("Time out now ({})", session.world().algorithm().timer_name(timer))
+                }
+                _ => format!("{verb} {target}"),
+            };
             moves.push(MenuChoice::new(name, GlyphKind::IconNext, ActMessage::Action(action).into()));
         }
     }

@@ -216,12 +216,10 @@ fn a_message_shows_its_fields_and_leads_back_to_when_it_could_be_changed() {
 
     session.handle(PlaybackMessage::Seek(17));
     let arrived = inspect(&mut session, message);
-    assert_eq!(
-        (&arrived.sections, action_names(&arrived)),
-        (&in_flight.sections, vec!["Go back to before it arrived"])
-    );
-    session.handle(arrived.actions[0][0].message.clone());
-    assert!(action_names(&inspect(&mut session, message)).contains(&"Drop"));
+    assert_eq!((&arrived.sections, action_names(&arrived)), (&in_flight.sections, vec!["Delay", "Drop"]));
+    session.handle(arrived.actions[0][1].message.clone());
+    let dropped = inspect(&mut session, message);
+    assert_eq!((dropped.status.as_str(), action_names(&dropped)), ("From B to A · dropped", Vec::new()));
 
     session.handle(PlaybackMessage::Start);
     assert_eq!(popover(&session), None, "the message hasn't been sent yet");

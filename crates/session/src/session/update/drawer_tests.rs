@@ -2,8 +2,7 @@
 
 use crate::model::ProcessId;
 use crate::player::message::{
-    ActMessage, Drawer, Panel, PanelMessage, PlaybackMessage, PlayerInput, QuestionMessage, QuickAction, RunMessage,
-    SelectionMessage, Tool,
+    ActMessage, Drawer, PlaybackMessage, PlayerInput, QuestionMessage, QuickAction, RunMessage, SelectionMessage, Tool,
 };
 use crate::question::{GivenAnswer, QuestionRef};
 use crate::scene::input::scene_input::Selection;

@@ -23,9 +23,7 @@ impl Session {
         {
             return;
         }
-        let is_inspected =
-            matches!(player.selection.selection, Selection::Process(_) | Selection::Message(_) | Selection::Link(..));
-        let has_popover = is_inspected && player.is_narrated();
+        let has_popover = player.has_card();
         if player.view.panel == Panel::Interfere {
             close_fault_form(player);
         } else if player.view.panel != Panel::None {

@@ -3,6 +3,7 @@
 pub mod charts;
 pub mod code;
 
+use crate::player::events::cut::is_on_event_card;
 use crate::player::events::pair::follow_with_pair;
 use crate::player::message::{
     CausalityMessage, CompareMessage, Drawer, Panel, PanelMessage, PinMessage, QuestionMessage, Tool, ViewMessage,
@@ -141,7 +142,9 @@ fn tool_of_effect(player: &Player, message: &PlayerInput) -> Option<Tool> {
         PlayerInput::Causality(CausalityMessage::Explain(_) | CausalityMessage::ExplainNext) => {
             player.causality.explained.map(|_| Tool::Check)
         }
-        PlayerInput::Causality(CausalityMessage::NoCut) => None,
+        // The picture itself says whether a cut that was dragged, or made on a card, is consistent.
+        PlayerInput::Causality(CausalityMessage::NoCut | CausalityMessage::Cut(..)) => None,
+        PlayerInput::Causality(CausalityMessage::CutHere) if is_on_event_card(player) => None,
         PlayerInput::Causality(CausalityMessage::Pin)
             if player.has_clock_switch() && player.drawn_timestamps().is_logical() =>
         {

@@ -1,9 +1,10 @@
 //! Whether a card is open. The run waits while one is, and also while a split is being chosen.
 
-use crate::player::message::{PlaybackMessage, SelectionMessage};
+use crate::player::message::{CausalityMessage, PlaybackMessage, SelectionMessage};
 use crate::player::run_page::heading::narration::is_violated_at;
 use crate::player::{Player, PlayerInput, Shown};
 use crate::scene::input::scene_input::Selection;
+use crate::scene::run_view::options::Picture;
 
 impl Shown {
     /// Whether the card of a process, a link, a message, or an event is in the table's place.
@@ -14,9 +15,21 @@ impl Shown {
             Selection::Message(serial) => {
                 self.recording().message(serial).is_some_and(|row| row.sent <= self.playback.event)
             }
-            Selection::Event(_) | Selection::Nothing => false,
+            Selection::Event(_) => self.has_event_card(),
+            Selection::Nothing => false,
         };
         self.is_narrated() && (is_inspected || self.causality.pinned.is_some())
+    }
+
+    /// Whether a click on an event opens its card. An open tool explains the current step instead.
+    pub fn explains_events(&self) -> bool {
+        self.offers_moves() && self.is_run_alone() && self.picture() == Picture::Timeline
+    }
+
+    /// Whether the selected event has a card of its own, rather than being one of a pair.
+    pub fn has_event_card(&self) -> bool {
+        let is_past = matches!(self.selection.selection, Selection::Event(event) if event <= self.playback.event);
+        is_past && self.causality.pinned.is_none() && self.explains_events()
     }
 
     pub(crate) fn waits_for_user(&self) -> bool {
@@ -38,9 +51,9 @@ pub(crate) fn follow_card(player: &mut Player, was_waiting: bool, was_playing: b
         return;
     }
 
-    // The user has taken over the clock. Outside a playground, a move decides for itself whether the run plays on.
+    // The user has taken over the clock, or wants to move a cut. Outside a playground, a move decides for itself whether the run plays on.
     let takes_over = match input {
-        Some(PlayerInput::Playback(_)) => true,
+        Some(PlayerInput::Playback(_) | PlayerInput::Causality(CausalityMessage::CutHere)) => true,
         Some(PlayerInput::Act(_) | PlayerInput::TypeText(..)) => !player.is_live(),
         _ => false,
     };

@@ -8,7 +8,6 @@ use crate::player::PlayerInput;
 use crate::player::lookup::messages_in_flight;
 use crate::player::message::{ActMessage, RunMessage, SelectionMessage, SetupMessage};
 use crate::player::shown::Shown;
-use crate::scene::draw::display_list::HitTarget;
 use crate::scene::draw::glyph::GlyphKind;
 use crate::sim::{Action, ProcessStatus};
 
@@ -34,6 +33,8 @@ pub struct MenuChoice {
     pub message: PlayerInput,
     /// Whether the run plays on after this choice.
     pub plays_on: bool,
+    /// Whether the card stays open, because it has something to say about the result.
+    pub keeps_card: bool,
     /// Reason why it is impossible now.
     pub refusal: Option<String>,
     /// What it would do: “Crashing it would lose 2 messages that are in flight to B.”
@@ -69,6 +70,7 @@ impl MenuChoice {
             icon,
             message,
             plays_on: false,
+            keeps_card: false,
             refusal: None,
             effect: None,
             shortcut: None,
@@ -85,13 +87,6 @@ impl MenuChoice {
     pub(super) fn then_play_in(self, shown: &Shown) -> MenuChoice {
         MenuChoice { plays_on: !shown.is_live(), ..self }
     }
-}
-
-/// For a message that has arrived: the last event after which something could be done to it.
-pub fn last_event_in_flight(shown: &Shown, mark: HitTarget) -> Option<u32> {
-    let HitTarget::Message(serial) = mark else { return None };
-    let row = shown.recording().message(serial).filter(|_| shown.lens.process.is_none())?;
-    (row.sent < row.ended && row.ended <= shown.playback.event).then(|| row.ended - 1)
 }
 
 /// A choice that lets something happen in the run.

@@ -3,6 +3,7 @@
 pub(crate) mod card;
 pub mod choices;
 pub mod clock;
+pub(crate) mod flight;
 pub mod inspector;
 pub mod requests;
 pub mod selection;

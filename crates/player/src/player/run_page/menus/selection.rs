@@ -5,13 +5,16 @@ use crate::sim::directive::Directive;
 use crate::sim::link_change::LinkChange;
 
 use super::choices::{MenuChoice, SelectionMenu, action_choice};
+use super::flight::{holds_up_others, last_event_in_flight, overtaking_choice};
 use super::requests::request_choices;
 use crate::faults::{ByzantineStrategy, Fault};
 use crate::model::{FailureModel, MILLISECOND, ProcessId};
 use crate::player::interfere::quick_action::{DELAY_STEP_US, crash_action};
 use crate::player::interfere::sides::{has_partition, other_side};
 use crate::player::lookup::messages_in_flight;
-use crate::player::message::{ActMessage, LensMessage, Panel, PanelMessage, QuickAction};
+use crate::player::message::{
+    ActMessage, CausalityMessage, LensMessage, Panel, PanelMessage, PlaybackMessage, QuickAction,
+};
 use crate::player::run_page::overlay::chips::{behave, is_lying};
 use crate::player::shown::Shown;
 use crate::scene::draw::glyph::GlyphKind;
@@ -31,6 +34,7 @@ pub fn selection_menu(shown: &Shown) -> Option<SelectionMenu> {
         Selection::Process(process) => Some(process_menu(shown, process)),
         Selection::Message(serial) => message_menu(shown, serial),
         Selection::Link(from, to) => Some(link_menu(shown, from, to)),
+        Selection::Event(event) if shown.has_event_card() => Some(event_menu(shown, event)),
         _ => None,
     }
 }
@@ -47,6 +51,26 @@ fn fault_choice(shown: &Shown, name: String, icon: GlyphKind, key: &str, fault: 
 /// A choice that acts on the selection as this key does.
 fn quick_choice(shown: &Shown, name: String, icon: GlyphKind, key: &str, quick: QuickAction) -> MenuChoice {
     with_shortcut(MenuChoice::new(name, icon, ActMessage::Quick(quick).into()).then_play_in(shown), key)
+}
+
+/// The choice that draws a cut through the selected event.
+pub fn cut_here() -> MenuChoice {
+    MenuChoice::new("Cut here".to_owned(), GlyphKind::IconKnife, CausalityMessage::CutHere.into())
+}
+
+fn event_menu(shown: &Shown, event: u32) -> SelectionMenu {
+    let choice = |name: &str, icon, message: PlayerInput| MenuChoice::new(name.to_owned(), icon, message);
+    let mut choices = Vec::new();
+    if shown.lens.process.is_none() {
+        choices.push(cut_here());
+    }
+    if shown.causality.cut.is_some() {
+        choices.push(choice("Remove the cut", GlyphKind::IconClose, CausalityMessage::NoCut.into()));
+    }
+    if event != shown.playback.event {
+        choices.push(choice("Go to this step", GlyphKind::IconBack, PlaybackMessage::Seek(event).into()));
+    }
+    SelectionMenu { name: format!("Step {event}"), description: String::new(), groups: vec![choices] }
 }
 
 fn process_menu(shown: &Shown, process: ProcessId) -> SelectionMenu {
@@ -191,16 +215,16 @@ fn split_choice(shown: &Shown, last: ProcessId) -> MenuChoice {
 }
 
 /// Delay after which a message arrives later than its receiver's next event, µs. A shorter one would change
-/// nothing. A playground doesn't know that event yet, so there the flight takes three times as long.
+/// nothing. A playground may not know that event yet, so there the flight takes at least three times as long.
 fn reordering_delay(shown: &Shown, row: &MessageRow) -> Option<u64> {
     let recording = shown.recording();
-    if shown.is_live() {
-        return Some((2 * row.due.since(recording.row(row.sent)?.at)).max(DELAY_STEP_US));
-    }
-    let arrival = recording.row(row.ended)?;
-    let next = (row.ended + 1..=recording.last()).filter_map(|event| recording.row(event));
-    let next = next.into_iter().find(|other| other.process == row.id.to)?;
-    Some(next.at.since(arrival.at) + MILLISECOND)
+    let tripled =
+        recording.row(row.sent).filter(|_| shown.is_live()).map(|sent| (2 * row.due.since(sent.at)).max(DELAY_STEP_US));
+    let past_next = recording.row(row.ended).and_then(|arrival| {
+        let mut later = (row.ended + 1..=recording.last()).filter_map(|event| recording.row(event));
+        Some(later.find(|other| other.process == row.id.to)?.at.since(arrival.at) + MILLISECOND)
+    });
+    tripled.max(past_next)
 }
 
 fn message_menu(shown: &Shown, serial: u32) -> Option<SelectionMenu> {
@@ -208,19 +232,40 @@ fn message_menu(shown: &Shown, serial: u32) -> Option<SelectionMenu> {
     let message = row.id;
     let fault = |name: &str, icon, key, fault| fault_choice(shown, name.to_owned(), icon, key, fault);
     let deliver = action_choice(shown, "Deliver now".to_owned(), GlyphKind::IconNext, Action::Deliver { message });
-    let delay = reordering_delay(shown, row)
-        .map(|micros| fault("Delay", GlyphKind::IconDelay, "l", Fault::Delay { message, micros }));
+    let earlier = last_event_in_flight(shown, row);
+
+    // Drop and Delay also work on a message that has arrived.
+    let in_flight = |name: &str, icon, key, made: Fault| match earlier {
+        None => fault(name, icon, key, made),
+        Some(event) => {
+            let action = Action::Fault(made);
+            let refusal = shown.recording().world_at(event).refusal(&action).map(|why| why.to_text(shown.names()));
+            let choice = MenuChoice::new(name.to_owned(), icon, ActMessage::Earlier(event, action).into());
+            MenuChoice { refusal, ..choice.then_play_in(shown) }
+        }
+    };
+    let delay = reordering_delay(shown, row).or(earlier.map(|_| DELAY_STEP_US)).map(|micros| {
+        let delay = Fault::Delay { message, micros };
+        let fork = shown.recording().fork(earlier.unwrap_or(shown.playback.event), &Action::Fault(delay.clone()));
+        let keeps_card =
+            shown.lens.process.is_none() && !shown.has_goal() && fork.is_ok_and(|fork| holds_up_others(fork, serial));
+        MenuChoice { keeps_card, ..in_flight("Delay", GlyphKind::IconDelay, "l", delay) }
+    });
     let faults = [
-        fault("Drop", GlyphKind::Lost, "x", Fault::Drop { message }),
+        in_flight("Drop", GlyphKind::Lost, "x", Fault::Drop { message }),
         fault("Hold", GlyphKind::IconHold, "h", Fault::Hold { message }),
         fault("Release", GlyphKind::IconRelease, "r", Fault::Release { message }),
         fault("Duplicate", GlyphKind::IconDuplicate, "u", Fault::Duplicate { message }),
     ];
     let group = [with_shortcut(deliver, "Enter")].into_iter().chain(delay).chain(faults);
     let group = group.filter(|choice| choice.refusal.is_none()).collect::<Vec<_>>();
+    let more = if earlier.is_none() { vec![more_faults(shown)] } else { Vec::new() };
     (!group.is_empty()).then(|| SelectionMenu {
         name: format!("{} to {}", shown.names().of(message.from), shown.names().of(message.to)),
         description: sentence::message_title(shown.recording(), row),
-        groups: vec![group, vec![more_faults(shown)]],
+        groups: [overtaking_choice(shown, serial).into_iter().collect(), group, more]
+            .into_iter()
+            .filter(|group: &Vec<MenuChoice>| !group.is_empty())
+            .collect(),
     })
 }

@@ -76,6 +76,7 @@ fn choose(player: &mut Player, selection: Selection, name: &str) {
     assert!(!choice.plays_on);
     player.handle(choice.message.clone());
     assert!(!is_refused(player), "{name}: {:?}", player.feedback.notice);
+    player.handle(SelectionMessage::Select(Selection::Nothing));
 }
 
 fn notice(player: &Player) -> &str {

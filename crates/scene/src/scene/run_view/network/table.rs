@@ -87,8 +87,11 @@ pub(crate) fn lay_out(
         let pairs = outline.samples.pairs.iter().take(rows).collect();
         let mentioned = options.question.as_ref().map_or("", |question| &question.text);
         let (pitch, sizes) = (geometry.pitch, geometry.row_sizes());
-        plan = Planner { columns: &columns, pairs, mentioned, max_columns: usize::MAX, is_live, pitch, sizes }
-            .beside(room, input.names());
+        plan = Planner { columns: &columns, pairs, mentioned, max_columns: usize::MAX, is_live, pitch, sizes }.beside(
+            room,
+            None,
+            input.names(),
+        );
     }
     let (past, top) = (geometry.past(), CONTROLS_HEIGHT * sizes.scale);
     let right = if is_vertical { 6.0 } else { geometry.disc_radius() + 8.0 };

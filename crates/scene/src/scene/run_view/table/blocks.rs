@@ -150,7 +150,7 @@ fn recast(block: &mut StateTable, role: &RoleSamples, frame: &TableFrame<'_>, na
         pitch: frame.pitch,
         sizes: frame.sizes,
     };
-    let plan = planner.beside(frame.area.right() - frame.left, names);
+    let plan = planner.beside(frame.area.right() - frame.left, None, names);
     block.columns = plan.columns.iter().map(|it| TableColumn { column: it.column, note: String::new() }).collect();
     block.rows.iter_mut().for_each(|row| role.tabulate(row, &plan));
     plan

@@ -90,21 +90,20 @@ pub(crate) fn column_gap(sizes: &Sizes) -> f32 {
 }
 
 impl Planner<'_> {
+    fn is_needed(&self, samples: &ColumnSamples) -> bool {
+        let heading = samples.column.heading;
+        let is_mentioned = || self.mentioned.to_ascii_lowercase().contains(&heading.to_ascii_lowercase());
+        samples.is_pinned || samples.is_needed || heading.len() > 2 && is_mentioned()
+    }
+
     /// The columns in the order in which they are dropped.
     fn expendable(&self) -> Vec<usize> {
-        let mentioned = self.mentioned.to_ascii_lowercase();
-        let is_needed = |samples: &ColumnSamples| {
-            let heading = samples.column.heading;
-            samples.is_pinned
-                || samples.is_needed
-                || heading.len() > 2 && mentioned.contains(&heading.to_ascii_lowercase())
-        };
         let mut order: Vec<usize> = (0..self.columns.len()).rev().collect();
         // The columns that the user has added or changed shouldn't push out the timers or the most important column.
         let is_changed =
             self.columns.iter().any(|samples| samples.is_pinned || samples.relevance != Relevance::Unaffected);
         compact_sort(&mut order, |index| match &self.columns[*index] {
-            samples if is_needed(samples) => 4_u8,
+            samples if self.is_needed(samples) => 4_u8,
             samples if samples.relevance == Relevance::ChangedByLatestMove => 3,
             samples if samples.is_main => 3,
             samples if self.is_live => u8::from(!samples.cells.is_empty()),
@@ -134,14 +133,27 @@ impl Planner<'_> {
         smallest
     }
 
-    /// The plan for a table to the right of the now line that is at most `room` wide, if that is possible.
-    pub(crate) fn beside(&self, room: f32, names: ProcessNames<'_>) -> TablePlan {
+    /// Whether the plan lacks nothing but later columns that are passing, and that nobody has asked for.
+    fn has_essentials(&self, plan: &TablePlan) -> bool {
+        let is_essential = |(index, samples): &(usize, &ColumnSamples)| {
+            *index < MAIN_COLUMNS
+                || !samples.is_passing()
+                || self.is_needed(samples)
+                || samples.relevance == Relevance::ChangedByLatestMove
+        };
+        let is_planned = |samples: &ColumnSamples| plan.columns.iter().any(|it| it.column.name == samples.column.name);
+        self.columns.iter().enumerate().filter(is_essential).all(|(_, samples)| is_planned(samples))
+    }
+
+    /// The plan for a table to the right of the now line that is at most `room` wide, if that is possible. It keeps
+    /// within `modest_room` if its essential columns fit into that.
+    pub(crate) fn beside(&self, room: f32, modest_room: Option<f32>, names: ProcessNames<'_>) -> TablePlan {
         let height = self.pitch - 4.0;
         let text_room = if self.is_live { room.min(LIVE_TEXT_WIDTH * self.sizes.scale) } else { room };
         let text_widths: Vec<f32> =
             self.columns.iter().map(|samples| self.text_width(samples, (text_room, height), names)).collect();
         let max_main = (room / (MIN_MAIN_WIDTH * self.sizes.scale)) as usize;
-        let mut plan = self.first_that_fits(room, max_main, |kept| {
+        let variants = |kept: &[usize]| {
             // A short log is more useful with its commands than a last column is.
             let is_long = self.is_live || kept.iter().any(|index| self.columns[*index].max_length > 4);
             let squeezes = SQUEEZES.iter().filter(|squeeze| is_long || kept.len() <= 2 || !squeeze.is_compact);
@@ -156,8 +168,14 @@ impl Planner<'_> {
                 let extent = columns.iter().map(|column| column.extent + column_gap(self.sizes)).sum();
                 TablePlan { columns, pair_lines: Vec::new(), extent }
             };
-            squeezes.map(plan).collect()
+            squeezes.map(plan).collect::<Vec<_>>()
+        };
+        // Named values need their width whatever happens to the columns.
+        let modest = modest_room.filter(|modest| *modest < room && self.pairs.is_empty()).and_then(|modest| {
+            Some(self.first_that_fits(modest, max_main, variants))
+                .filter(|plan| plan.extent <= modest && self.has_essentials(plan))
         });
+        let mut plan = modest.unwrap_or_else(|| self.first_that_fits(room, max_main, variants));
         if self.is_live {
             self.fill(&mut plan, room);
             return plan;

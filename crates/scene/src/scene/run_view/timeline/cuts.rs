@@ -10,33 +10,40 @@ use crate::scene::input::scene_input::SceneInput;
 use crate::scene::run_view::geometry::Geometry;
 use crate::scene::run_view::options::{Cut, CutKind, RunOptions, Screen};
 use crate::sim::flags;
+use crate::trace::Recording;
 
 /// The cuts that a diagram shows.
 #[derive(Clone, Copy)]
 pub(super) struct Cuts<'a> {
     pub all: &'a [Cut],
-    /// A snapshot's cut stays next to the events that recorded it, and it has no handles.
+    /// A snapshot's cut stays next to the events that recorded it.
     pub is_snapshot: bool,
 }
 
 /// The cut of the latest snapshot, once every process has recorded its state within the diagram.
 pub(crate) fn of_snapshot(input: &SceneInput<'_>, options: &RunOptions, geometry: &Geometry) -> Option<Cut> {
-    let recording = input.recording;
-    // With a rule disabled, a process may record its state at another event.
-    let is_declared = recording.algorithm().view_spec().badges_form_cut && recording.plan().variants.is_empty();
     let is_wanted = options.cuts.is_empty() && options.open_question().is_none() && options.screen != Screen::Card;
-    if !is_declared || !is_wanted || input.viewpoint().is_some() {
+    if !is_wanted || input.viewpoint().is_some() {
         return None;
     }
     let in_view = geometry.axis.events().iter().filter(|(event, _)| geometry.position(*event) >= geometry.start());
-    let rows = in_view.filter_map(|(event, _)| Some((*event, recording.row(*event)?)));
+    let last = snapshot_events(input.recording, in_view.map(|(event, _)| *event))?;
+    // An answered question puts its own words at the top of the diagram.
+    let label = if options.question.is_some() { "" } else { "recorded cut" };
+    Some(Cut { last, label: label.to_owned(), kind: CutKind::Open, handles: options.may_drag_snapshot })
+}
+
+/// Among these events, the one at which each process recorded its state for the latest snapshot.
+pub fn snapshot_events(recording: &Recording, events: impl Iterator<Item = u32> + Clone) -> Option<Vec<u32>> {
+    // With a rule disabled, a process may record its state at another event.
+    if !recording.algorithm().view_spec().badges_form_cut || !recording.plan().variants.is_empty() {
+        return None;
+    }
+    let rows = events.filter_map(|event| Some((event, recording.row(event)?)));
     let recorded = rows.filter(|(_, row)| row.has(flags::BADGE));
     let latest = recorded.clone().map(|(_, row)| row.badge).max()?;
     let event_at = |process| Some(recorded.clone().find(|(_, row)| (row.process, row.badge) == (process, latest))?.0);
-    let last = ProcessId::all(input.process_count()).map(event_at).collect::<Option<_>>()?;
-    // An answered question puts its own words at the top of the diagram.
-    let label = if options.question.is_some() { "" } else { "recorded cut" };
-    Some(Cut { last, label: label.to_owned(), kind: CutKind::Open, handles: false })
+    ProcessId::all(recording.plan().processes).map(event_at).collect()
 }
 
 /// Points where a cut crosses each lane: after the last event inside it, before the next one, and as straight as
@@ -82,7 +89,7 @@ fn line_points(geometry: &Geometry, crossings: &[(ProcessId, Point)]) -> Vec<Poi
 }
 
 /// Tints the past of a cut, unless the cut is inconsistent.
-pub(crate) fn tint_past(list: &mut DisplayList, input: &SceneInput<'_>, cuts: Cuts<'_>, geometry: &Geometry) {
+pub(super) fn tint_past(list: &mut DisplayList, input: &SceneInput<'_>, cuts: Cuts<'_>, geometry: &Geometry) {
     let Some(cut) = cuts.all.iter().rfind(|cut| cut.kind != CutKind::Inconsistent) else { return };
     let mut corners = line_points(geometry, &lane_crossings(input, geometry, cut, cuts.is_snapshot));
     let (Some(first), Some(last)) = (corners.first().copied(), corners.last().copied()) else { return };
@@ -110,7 +117,7 @@ pub(super) fn draw(
         line.windows(2).for_each(|pair| placer.avoid(pair[0], pair[1]));
         let Some(&top) = line.first() else { continue };
         list.polyline(line, stroke);
-        for (process, at) in crossings.into_iter().filter(|_| !cuts.is_snapshot) {
+        for (process, at) in crossings.into_iter().filter(|_| cut.handles || !cuts.is_snapshot) {
             let radius = 7.0 * geometry.sizes.scale;
             list.circle(at, radius, Some(Fill::Solid(Tone::Canvas)), Some(stroke.dash(Dash::None)));
             placer.block_circle(at, radius + 1.0);

@@ -28,7 +28,7 @@ mod message_labels;
 
 mod label_places;
 
-mod cuts;
+pub mod cuts;
 
 mod choices;
 
