@@ -53,6 +53,9 @@ test("on every screen, the buttons of a message at the bottom of a lecture take 
 
   await onEachScreen(page, SCREENS, async ({ name }) => {
     for (const id of await page.locator(".canvas-marks > [id^=mark-]").evaluateAll((all) => all.map(({ id }) => id))) {
+      // A label that has the focus grows, and may take the place of another.
+      await page.evaluate(() => document.activeElement.blur());
+      await painted(page);
       await page.locator(`#${id}`).dispatchEvent("click");
       await page.locator(".popover").waitFor();
       await painted(page);

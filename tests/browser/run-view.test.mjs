@@ -41,7 +41,8 @@ for (const [name, screen] of Object.entries(SCREENS)) {
       assert.deepEqual(await picture(page), place, `step ${step}`);
     }
     await press(page, "ArrowDown", "ArrowDown");
-    assert.ok(await isClearOfTable(page, page.getByRole("dialog", { name: "B" })));
+    const [card, beside] = [await page.getByRole("dialog", { name: "B" }).boundingBox(), await picture(page)];
+    assert.ok(card.x >= beside.x + beside.width || card.y >= beside.y + beside.height, "the card takes the table's place");
     assert.equal(await overflow(page), 0);
     assert.deepEqual(await faults(), []);
     await context.close();

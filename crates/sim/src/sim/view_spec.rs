@@ -214,6 +214,8 @@ pub struct StateColumn {
     pub is_on_disk: bool,
     /// Whether only scenarios that ask for the column show it.
     pub is_optional: bool,
+    /// Whether the page leaves the column out if that gives the Timeline its full share of the width.
+    pub is_secondary: bool,
     /// For a quorum, the kinds of message that count toward it.
     pub counted_kinds: &'static [&'static str],
 }
@@ -245,6 +247,7 @@ impl StateColumn {
             style: ColumnStyle::Text,
             is_on_disk: false,
             is_optional: false,
+            is_secondary: false,
             counted_kinds: &[],
         }
     }
@@ -260,6 +263,10 @@ impl StateColumn {
 
     pub const fn note(self, note: &'static str) -> StateColumn {
         StateColumn { note, ..self }
+    }
+
+    pub const fn secondary(self) -> StateColumn {
+        StateColumn { is_secondary: true, ..self }
     }
 
     pub const fn log(self) -> StateColumn {

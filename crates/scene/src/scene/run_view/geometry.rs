@@ -26,7 +26,7 @@ const TIGHT_LANE_PITCH: f32 = 21.0;
 const PAIR_STRETCH: f32 = 1.7;
 /// Beside the Timeline, a live table takes at most this share of the picture. With its discs, that leaves 70% to the lanes.
 const MAX_LIVE_SHARE: f32 = 0.265;
-/// On the page, any other table takes at most this share together with its discs, unless its main columns need more.
+/// On the page, any other table takes at most this share together with its discs, unless its columns need more.
 const MAX_TABLE_SHARE: f32 = 0.3;
 /// The side of the square in which a guide's figure shows its network.
 const SHAPE_SIDE: f32 = 300.0;

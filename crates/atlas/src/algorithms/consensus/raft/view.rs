@@ -22,7 +22,7 @@ pub const VIEW: ViewSpec = ViewSpec::new()
         StateColumn::new("log").log(),
         StateColumn::new("commitIndex").short("commit"),
         StateColumn::new("votes").shown_as("Votes").counts(&["RequestVoteResponse", "PreVoteResponse"]).optional(),
-        StateColumn::new("Acknowledged").short("Acks").counts(&["AppendEntriesResponse"]),
+        StateColumn::new("Acknowledged").short("Acks").counts(&["AppendEntriesResponse"]).secondary(),
         StateColumn::new("nextIndex").optional(),
         StateColumn::new("x").note("state machine").optional(),
         StateColumn::new("snapshot").note("last index").on_disk().optional(),
@@ -34,7 +34,7 @@ pub const VIEW: ViewSpec = ViewSpec::new()
             .note("time left")
             .timer(&["lease"])
             .optional(),
-        StateColumn::new("Timer").note("time left").timer(&["election", "heartbeat"]),
+        StateColumn::new("Timer").note("time left").timer(&["election", "heartbeat"]).secondary(),
     ])
     .messages(&[
         MessageLabel::new("RequestVote", "term {term} · lastLogTerm {lastLogTerm} · lastLogIndex {lastLogIndex}")

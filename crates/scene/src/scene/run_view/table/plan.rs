@@ -133,16 +133,15 @@ impl Planner<'_> {
         smallest
     }
 
-    /// Whether the plan lacks nothing but later columns that are passing, and that nobody has asked for.
+    /// Whether the plan lacks nothing but secondary columns that nobody has asked for.
     fn has_essentials(&self, plan: &TablePlan) -> bool {
-        let is_essential = |(index, samples): &(usize, &ColumnSamples)| {
-            *index < MAIN_COLUMNS
-                || !samples.is_passing()
+        let is_essential = |samples: &&ColumnSamples| {
+            !samples.column.is_secondary
                 || self.is_needed(samples)
                 || samples.relevance == Relevance::ChangedByLatestMove
         };
         let is_planned = |samples: &ColumnSamples| plan.columns.iter().any(|it| it.column.name == samples.column.name);
-        self.columns.iter().enumerate().filter(is_essential).all(|(_, samples)| is_planned(samples))
+        self.columns.iter().filter(is_essential).all(is_planned)
     }
 
     /// The plan for a table to the right of the now line that is at most `room` wide, if that is possible. It keeps

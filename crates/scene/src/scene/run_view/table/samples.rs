@@ -90,12 +90,6 @@ impl ColumnSamples {
         self.cells.iter().any(|(cell, _)| matches!(cell, StateCell::Log { .. } | StateCell::Queue(_)))
     }
 
-    /// Whether it only shows progress toward an event that the Timeline has too: a tally, or the next of several timers.
-    pub(crate) fn is_passing(&self) -> bool {
-        matches!(self.column.style, ColumnStyle::Timer(names) if names.len() != 1)
-            || self.cells.iter().any(|(cell, _)| matches!(cell, StateCell::Quorum { .. }))
-    }
-
     /// Whether its heading has a note, a threshold, or the numbers of its boxes under it.
     pub(crate) fn has_second_line(&self) -> bool {
         let is_labeled =

@@ -72,6 +72,7 @@ fn the_menu_and_the_key_crash_a_replica_as_the_button_does() {
     assert_says(&told(&mut player, 4), "learns that Replica 2 is down");
     player.handle(SelectionMessage::Select(Selection::Process(ProcessId(3))));
     player.handle(ActMessage::Quick(QuickAction::Kill));
+    player.handle(SelectionMessage::Select(Selection::Nothing));
     assert_says(&told(&mut player, 4), "learns that Replica 3 is down");
 }
 
