@@ -105,6 +105,7 @@ pub struct Tools {
     pub program_editor: fn(&App, &Callback<Input>) -> Option<Html>,
     /// The popover of the selected message or process.
     pub popover: fn(&Session, &Callback<Input>) -> Html,
+    pub split_boxes: fn(&Shown, &Callback<Input>) -> Html,
     /// The buttons of the bar while presenting.
     pub slide_buttons: fn(&Session, HostButtons, &Callback<Input>) -> HostButtons,
     /// The button that opens the charts, with these classes. It is empty if the run has no measures.
@@ -199,6 +200,7 @@ const PLAIN_WATCHING: Watching = Watching {
 pub fn install_watching() {
     crate::player::tools::enable_links();
     sheets::adopt_styles(embedded_text!("static/watch.css"));
+    sheets::adopt_styles(embedded_text!("static/cards.css"));
     WATCHING.install(watching().or(Some(PLAIN_WATCHING)));
 }
 
@@ -248,6 +250,7 @@ pub fn install_tools() {
         overlays: overlays::overlays,
         program_editor: write::program_editor,
         popover: popover::popover,
+        split_boxes: super::run_page::picture::split::split_boxes,
         slide_buttons: super::audience::slide_buttons,
         charts_button: charts::charts_button,
         mark_program_events: write::mark_program_events,

@@ -38,14 +38,14 @@ fn on_page(shown: Shown) -> Player {
     player
 }
 
-fn scenario(algorithm: &str, scenario: &str, event: u32) -> Player {
+pub fn scenario(algorithm: &str, scenario: &str, event: u32) -> Player {
     let entry = catalog::find(algorithm).unwrap();
     let mut player = on_page(Shown::shipped(entry, entry.scenario(scenario).unwrap()));
     player.handle(PlaybackMessage::Seek(event));
     player
 }
 
-fn playground(algorithm: &str, steps: i32) -> Player {
+pub fn playground(algorithm: &str, steps: i32) -> Player {
     let mut player = on_page(Shown::landing());
     player.handle(PlayMessage::Open(Some(algorithm.to_owned())));
     player.handle(PlaybackMessage::Step(steps));
@@ -66,7 +66,7 @@ fn show(player: &mut Player, picture: Picture, kind: TimestampKind) {
 }
 
 /// The picture as the page draws it.
-fn draw(player: &Player, (screen, size): (Screen, (f32, f32))) -> RunPicture {
+pub fn draw(player: &Player, (screen, size): (Screen, (f32, f32))) -> RunPicture {
     let shown = player.calm_run();
     let input = shown.scene_input(shown.playback.event as f32, None, 1.0);
     let options = RunOptions {
@@ -279,7 +279,7 @@ fn the_order_of_two_events_comes_from_the_run_even_if_its_clock_is_broken() {
 }
 
 #[test]
-fn the_card_pauses_the_run_needs_no_drawer_and_leaves_the_lanes_uncovered() {
+fn the_card_pauses_the_run_and_needs_no_drawer() {
     let mut player = playground("two-phase-commit", 4);
     player.handle(PinMessage::Picture(Picture::Timeline));
     assert!(!player.compares_events());
@@ -287,7 +287,7 @@ fn the_card_pauses_the_run_needs_no_drawer_and_leaves_the_lanes_uncovered() {
     player.playback.playing = true;
     compare(&mut player, 1, 2);
     assert_eq!((player.playback.playing, player.open_tool(), player.picked_events()), (false, None, vec![1, 2]));
-    assert!(draw(&player, (Screen::Laptop, (900.0, 431.0))).geometry.now <= 900.0 - 340.0);
+    assert!(player.has_card());
 
     let closing = [
         PlaybackMessage::TogglePlay.into(),

@@ -99,8 +99,9 @@ pub fn page(app: &App, link: &Scope<App>, dispatch: &Callback<Input>) -> (Html, 
                 <div id={sheet::SHEET_ID} class="sheet">
                     if let Some(tools) = tools {
                         { (tools.popover)(session, dispatch) }
+                        { (tools.split_boxes)(session, dispatch) }
                     } else if session.is_live() && session.selection.selection.hit().is_some() {
-                        <p id={POPOVER_ID} class="popover is-loading" role="status">{ "Loading the menu…" }</p>
+                        <p id={POPOVER_ID} class="popover docked is-loading" role="status">{ "Loading the menu…" }</p>
                     }
                     if let Some(result) = result { { result } }
                     { parts.overlay }
@@ -171,6 +172,7 @@ pub fn click_message(session: &Session, hit: HitTarget) -> Option<Input> {
         HitTarget::Seam(_) if session.offers_moves() => {
             session.world().cuts().next().map_or(Selection::Nothing, |(from, to, _)| Selection::Link(from, to))
         }
+        HitTarget::Event(event) if session.explains_events() => Selection::Event(event),
         HitTarget::Event(event) if session.is_watched() => return Some(PlaybackMessage::Seek(event).into()),
         _ => Selection::Nothing,
     };

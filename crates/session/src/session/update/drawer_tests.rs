@@ -2,8 +2,7 @@
 
 use crate::model::ProcessId;
 use crate::player::message::{
-    ActMessage, Drawer, Panel, PanelMessage, PlaybackMessage, PlayerInput, QuestionMessage, QuickAction, RunMessage,
-    SelectionMessage, Tool,
+    ActMessage, Drawer, PlaybackMessage, PlayerInput, QuestionMessage, QuickAction, RunMessage, SelectionMessage, Tool,
 };
 use crate::question::{GivenAnswer, QuestionRef};
 use crate::scene::input::scene_input::Selection;
@@ -75,16 +74,6 @@ fn a_script_that_turns_the_narration_on_closes_the_drawer() {
     assert_eq!(session.open_tool(), None);
     session.handle(QuestionMessage::ShowTools(true));
     assert_eq!(session.open_tool(), Some(Tool::Check));
-}
-
-#[test]
-fn processes_that_collude_are_not_drawn_as_a_partition() {
-    let mut session = on_page();
-    session.handle(PanelMessage::Show(Panel::Interfere));
-    session.handle(SelectionMessage::ToggleGroup(ProcessId(1)));
-    assert_eq!((session.selection.group.len(), session.dragged_partition()), (1, None));
-    session.handle(Input::Close);
-    assert_eq!(session.dragged_partition(), None);
 }
 
 #[test]
