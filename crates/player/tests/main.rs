@@ -11,3 +11,4 @@ mod fuzz_documents;
 mod restarting;
 mod scripts;
 mod twin_worlds;
+mod what_ifs;

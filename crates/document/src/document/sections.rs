@@ -20,16 +20,25 @@ use crate::sim::{Action, Plan};
 pub(super) struct Sections {
     /// Whether a link is changed or requests are automatic. Those directives are saved as requests, which a reader
     /// that doesn't know them would skip.
+    #[serde(skip_serializing_if = "is_false")]
     directives: bool,
+    /// Whether a request of the script is redirected, which is saved in the same way.
+    #[serde(skip_serializing_if = "is_false")]
+    redirections: bool,
     /// The name of the first section that this release doesn't know.
     #[serde(skip)]
     unknown: Option<String>,
 }
 
+fn is_false(value: &bool) -> bool {
+    !value
+}
+
 impl From<BTreeMap<String, IgnoredAny>> for Sections {
     fn from(sections: BTreeMap<String, IgnoredAny>) -> Sections {
-        let unknown = sections.keys().find(|name| *name != "directives").cloned();
-        Sections { directives: sections.keys().any(|name| name == "directives"), unknown }
+        let unknown = sections.keys().find(|name| !["directives", "redirections"].contains(&name.as_str())).cloned();
+        let directives = sections.contains_key("directives");
+        Sections { directives, redirections: sections.contains_key("redirections"), unknown }
     }
 }
 
@@ -44,12 +53,14 @@ impl Sections {
                 || branch.script.iter().flatten().any(|entry| needs_section(&entry.act))
         };
         let directives = plan.script.iter().any(|entry| needs_section(&entry.act)) || branches.iter().any(in_branch);
-        Sections { directives, unknown: None }
+        let mut decisions = branches.iter().flat_map(|branch| &branch.decisions);
+        let redirections = decisions.any(|it| matches!(it.action, Action::Directive(Directive::Redirect { .. })));
+        Sections { directives, redirections, unknown: None }
     }
 
     /// Whether there is nothing to write.
     pub(super) fn is_empty(&self) -> bool {
-        !self.directives
+        !self.directives && !self.redirections
     }
 
     /// Refuses a document that has a section from a later release. `what` is "file" or "link".

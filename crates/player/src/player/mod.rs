@@ -22,6 +22,7 @@ pub mod shown;
 pub mod state;
 pub mod tools;
 mod update;
+pub mod what_if;
 mod share;
 
 pub use message::PlayerInput;

@@ -31,6 +31,7 @@ use crate::player::state::live::Live;
 use crate::player::state::looks::ViewOptions;
 use crate::player::state::pins::Pins;
 use crate::player::state::presentation::Presentation;
+use crate::player::what_if::WhatIfCache;
 use crate::question::Questions;
 use crate::scene::input::causal_overlay::CausalOverlay;
 use crate::sim::{BuiltinScenario, Plan, World};
@@ -144,6 +145,8 @@ pub struct Caches {
     pub global_states: StatesCache,
     /// How the shown branch ends.
     pub endings: EndingCache,
+    /// What the user's moves have changed in a story.
+    pub(crate) what_if: WhatIfCache,
     /// The phases and the table's sizes for the run view.
     pub outline: OutlineCache,
     /// The chart beside a playground's network.

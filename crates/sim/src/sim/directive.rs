@@ -1,5 +1,5 @@
-//! Directives: the steps that let time pass, change a link, switch automatic requests, prescribe a random draw, or mark
-//! an endless loop.
+//! Directives: the steps that let time pass, change a link, switch automatic requests, prescribe a random draw, redirect
+//! a request of the script, or mark an endless loop.
 
 use std::rc::Rc;
 
@@ -42,6 +42,8 @@ pub enum Directive {
     Link { from: ProcessId, to: ProcessId, both: bool, change: LinkChange },
     /// Makes requests of this kind at regular intervals from now on. An interval of 0 turns them off.
     AutomaticRequests { offer: u8, interval_ms: u32 },
+    /// Makes a request that the script had to skip, at this process. The event is the script's, whoever decides on it.
+    Redirect { entry: u32, to: ProcessId },
 }
 
 /// What directives have prescribed for later steps.
@@ -107,6 +109,7 @@ impl Directive {
             Directive::Link { from, to, both: false, change } => {
                 format!("the link from {} to {} {change}", names.of(from), names.of(to))
             }
+            Directive::Redirect { to, .. } => format!("a request of the script goes to {}", names.of(to)),
             Directive::AutomaticRequests { interval_ms: 0, .. } => "automatic requests stop".to_owned(),
             Directive::AutomaticRequests { interval_ms, .. } => {
                 format!("a request now arrives automatically every {}", Time(u64::from(interval_ms) * MILLISECOND))
@@ -126,6 +129,7 @@ impl Directive {
             Directive::Link { .. } => "lossy link",
             Directive::AutomaticRequests { interval_ms: 0, .. } => "requests stop",
             Directive::AutomaticRequests { .. } => "automatic requests",
+            Directive::Redirect { .. } => "redirected",
         }
     }
 
@@ -144,6 +148,7 @@ impl Directive {
             Directive::Link { .. } => "Messages that are already in flight aren’t affected.",
             Directive::AutomaticRequests { interval_ms: 0, .. } => "Requests that are already under way continue.",
             Directive::AutomaticRequests { .. } => "Each request goes to a process that can accept it at that moment.",
+            Directive::Redirect { .. } => "The request was refused when it was due.",
         }
     }
 }
@@ -246,6 +251,10 @@ impl World {
             .then_some(Refusal::Algorithm("the system isn't back where the loop started")),
             Directive::Link { from, to, change, .. } => self.link_change_refusal(from, to, change),
             Directive::AutomaticRequests { offer, interval_ms } => self.generator_refusal(offer, interval_ms),
+            Directive::Redirect { entry, to } => match self.redirected_request(entry, to) {
+                Some(request) if self.skipped_entries().contains(&entry) => self.refusal(&request),
+                _ => Some(Refusal::Algorithm("the script hasn't skipped that request")),
+            },
         }
     }
 
@@ -253,6 +262,8 @@ impl World {
     pub(super) fn apply_directive(&mut self, directive: Directive, cause: Cause, step: &mut Step) {
         let mut event_process = NO_PROCESS;
         match directive {
+            // `World::apply` makes the request instead.
+            Directive::Redirect { .. } => {}
             Directive::Wait { micros } => self.now = self.now.after(micros),
             Directive::Draw(process, outcome) | Directive::InitialDraw(process, outcome) => {
                 self.directions_mut().draws.push((process, outcome));

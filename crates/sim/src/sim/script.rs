@@ -7,7 +7,7 @@
 
 use std::rc::Rc;
 
-use super::action::Refusal;
+use super::action::{Action, Refusal};
 use super::effects::{Effect, LayeredEffect};
 use super::plan::{Plan, ScriptEntry};
 use super::step::{Cause, EventKind, Step, flags};
@@ -50,12 +50,12 @@ impl SkippedEntries {
         }
     }
 
+    fn iter(&self) -> impl Iterator<Item = &SkippedEntry> {
+        self.full_chunks.iter().flat_map(|chunk| chunk.iter()).chain(self.tail.iter())
+    }
+
     fn find(&self, index: u32) -> Option<&SkippedEntry> {
-        self.full_chunks
-            .iter()
-            .flat_map(|chunk| chunk.iter())
-            .chain(self.tail.iter())
-            .find(|skipped| skipped.index == index)
+        self.iter().find(|skipped| skipped.index == index)
     }
 }
 
@@ -111,6 +111,28 @@ impl World {
         let Some(refusal) = self.refusal(&entry.act) else { return false };
         self.advance_script(index + 1, 0, vec![SkippedEntry { index, event: self.events() - 1, refusal }]);
         true
+    }
+
+    /// The indexes of the entries that have been skipped, and of those that [`World::advance`] would skip now, in the
+    /// order in which they were due.
+    pub fn skipped_entries(&self) -> Vec<u32> {
+        let imminent = self.next_scripted(self.next_unscripted_time()).skipped;
+        self.skipped_entries.iter().chain(&imminent).map(|skipped| skipped.index).collect()
+    }
+
+    /// When this entry of the script is due, or the present if it has no time of its own or that has passed.
+    pub fn entry_time(&self, index: u32) -> Time {
+        let mut triggered = self.pattern_watch.iter().flat_map(|watch| &watch.due);
+        match self.plan.script.get(index as usize).map(|entry| entry.when) {
+            Some(When::At(at)) => at.max(self.now),
+            _ => triggered.find(|(_, other)| *other == index).map_or(self.now, |(at, _)| self.now.max(*at)),
+        }
+    }
+
+    /// This entry of the script as a request to another process. It's `None` if the entry isn't a request.
+    pub fn redirected_request(&self, index: u32, process: ProcessId) -> Option<Action> {
+        let Action::Request { offer, argument, .. } = self.plan.script.get(index as usize)?.act else { return None };
+        Some(Action::Request { process, offer, argument })
     }
 
     /// Applies the script's next entry if it is due no later than `next_event_at`, the time of the earliest pending

@@ -30,6 +30,7 @@ const INITIAL_LARGE_NUMBER: u8 = 243;
 const DELAY: u8 = 242;
 const INITIAL_DELAY: u8 = 241;
 const LOOP_CONTINUES: u8 = 240;
+const REDIRECT: u8 = 239;
 
 /// The interval of automatic requests is stored in these bits of the argument, and their kind in the others.
 const INTERVAL_BITS: u32 = 0x00FF_FFFF;
@@ -89,6 +90,7 @@ impl Directive {
             DELAY => Directive::Draw(process, delay()?),
             INITIAL_DELAY => Directive::InitialDraw(process, delay()?),
             LOOP_CONTINUES => Directive::LoopContinues,
+            REDIRECT => Directive::Redirect { entry: argument, to: process },
             NUMBER => Directive::Draw(process, number),
             ELEMENT => Directive::Draw(process, element),
             INITIAL_NUMBER => Directive::InitialDraw(process, number),
@@ -123,6 +125,7 @@ impl Directive {
                 (process, offer, argument)
             }
             Directive::LoopContinues => (ProcessId(0), LOOP_CONTINUES, 0),
+            Directive::Redirect { entry, to } => (to, REDIRECT, entry),
             Directive::LoopStarts => (ProcessId(0), LOOP_STARTS, 0),
             Directive::LoopRepeats => (ProcessId(0), LOOP_REPEATS, 0),
             Directive::Link { from, to, both, change } => {

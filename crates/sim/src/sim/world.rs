@@ -8,7 +8,7 @@ use super::action::{Action, Refusal};
 use super::automatic::PastRequests;
 use super::budget::Account;
 use super::client_monitor::ClientMonitor;
-use super::directive::Directions;
+use super::directive::{Directions, Directive};
 use super::dyn_value::DynValue;
 use super::erased::DynAlgorithm;
 use super::known_handler::Expectation;
@@ -165,6 +165,10 @@ impl World {
     pub fn apply(&mut self, action: &Action, cause: Cause, step: &mut Step) -> Result<(), Refusal> {
         self.refusal(action).map_or(Ok(()), Err)?;
         match action {
+            Action::Directive(Directive::Redirect { entry, to }) => {
+                let request = self.redirected_request(*entry, *to).ok_or(Refusal::NoOffer)?;
+                return self.apply(&request, Cause::Script, step);
+            }
             Action::Directive(directive) => {
                 self.apply_directive(*directive, cause, step);
                 step.act = Some(action.clone());
@@ -229,9 +233,14 @@ impl World {
     /// The time of the event that [`World::advance`] would produce, or `None` if nothing can happen.
     #[doc(hidden)]
     pub fn next_event_time(&self) -> Option<Time> {
-        let due = self.earliest_enabled().map(|index| self.pending[index].due);
-        let due = self.automatic_request_before(due).map(|(at, _)| at).or(due);
+        let due = self.next_unscripted_time();
         self.next_scripted(due).entry.map(|(at, _)| at).or(due).map(|at| at.max(self.now))
+    }
+
+    /// When the earliest event or automatic request that can happen is due.
+    pub(super) fn next_unscripted_time(&self) -> Option<Time> {
+        let due = self.earliest_enabled().map(|index| self.pending[index].due);
+        self.automatic_request_before(due).map(|(at, _)| at).or(due)
     }
 
     pub fn algorithm(&self) -> &Rc<dyn DynAlgorithm> {

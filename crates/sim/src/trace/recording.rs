@@ -23,6 +23,7 @@ use crate::clocks::PhysicalClock;
 use crate::faults::When;
 use crate::model::{Map, MessageId, ProcessId, ProcessNames, ReplyVerdict, Time};
 use crate::sim::budget::MAX_MESSAGES;
+use crate::sim::directive::Directive;
 use crate::sim::{
     Action, Cause, DeliveryStatus, DynAlgorithm, EventKind, EventRow, Host, PendingEvent, Plan, Refusal, ScriptEntry,
     Step, UnmetAssumption, World, flags,
@@ -336,6 +337,16 @@ impl Recording {
     /// World after the newest event.
     pub fn head(&self) -> &Rc<World> {
         &self.head
+    }
+
+    /// The time of the event that [`Recording::record`] would add, or `None` if nothing can happen.
+    pub fn next_event_time(&self) -> Option<Time> {
+        let next = self.decisions.binary_search_by_key(&self.last(), |decision| decision.after);
+        match next.map(|index| self.decisions[index].action.directive()) {
+            Ok(Some(Directive::Wait { micros })) => Some(self.head.now().after(micros)),
+            Ok(_) => Some(self.head.now()),
+            Err(_) => self.head.next_event_time(),
+        }
     }
 
     /// Whether this action is what happens next anyway. Then doing it is only a step forward.

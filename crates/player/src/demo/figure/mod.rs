@@ -1,6 +1,6 @@
 //! A guide's figure once it has come alive: a small playground that plays the figure's run until the reader changes it.
 
-mod moves;
+pub mod moves;
 pub mod opening;
 pub mod picture;
 pub mod spec;
@@ -145,6 +145,11 @@ impl LiveFigure {
         Status { menu, link, ..self.status() }
     }
 
+    /// The run with the reader's moves, as far as it has been played.
+    pub fn run(&self) -> &Recording {
+        self.player.recording()
+    }
+
     fn status(&self) -> Status {
         let event = self.event();
         let steps = &self.spec.steps;
@@ -173,7 +178,7 @@ impl LiveFigure {
         }
         // A changed run is recorded only as far as it has played, so the reader may take one more step.
         let run = self.player.recording();
-        run.last() + u32::from(run.head().next_event_time().is_some())
+        run.last() + u32::from(run.next_event_time().is_some())
     }
 
     fn advance(&mut self, real_micros: u64) {

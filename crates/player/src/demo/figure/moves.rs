@@ -1,4 +1,4 @@
-//! The moves that a reader can make in a figure: crashing or restarting a process, and dropping a message.
+//! The moves that a reader can make in a figure: crashing, restarting, or resuming a process, and dropping a message.
 
 use crate::player::PlayerInput;
 use crate::scene::words::generic::message_name;
@@ -10,7 +10,7 @@ use crate::faults::Fault;
 use crate::model::ProcessId;
 use crate::player::message::ActMessage;
 use crate::scene::draw::display_list::HitTarget;
-use crate::sim::{Action, DeliveryStatus, PendingEvent};
+use crate::sim::{Action, DeliveryStatus, PendingEvent, ProcessStatus};
 use crate::trace::{MessageRow, Recording};
 
 /// If no message is in flight, the menu has this many of the others, and it counts the rest.
@@ -20,6 +20,7 @@ const MAX_OTHER_MESSAGES: usize = 12;
 pub enum Move {
     Crash(u16),
     Restart(u16),
+    Resume(u16),
     /// By the message's serial.
     Drop(u32),
 }
@@ -48,9 +49,10 @@ impl LiveFigure {
     /// All moves that are possible now, or the one that is aimed at a point. The clock stops if there is any.
     pub(super) fn menu(&mut self, point: Option<(f32, f32)>) -> Menu {
         let world = self.player.world();
-        let on_process = |process: u16| {
-            let is_up = world.host(ProcessId(process)).is_some_and(|host| host.state.is_some());
-            if is_up { Move::Crash(process) } else { Move::Restart(process) }
+        let on_process = |process: u16| match world.host(ProcessId(process)).map(|host| host.status()) {
+            Some(ProcessStatus::Up) => vec![Move::Crash(process)],
+            Some(ProcessStatus::Paused) => vec![Move::Resume(process), Move::Crash(process)],
+            Some(ProcessStatus::Crashed) | None => vec![Move::Restart(process)],
         };
         let in_flight = world.pending().iter().filter_map(|pending| match &pending.what {
             PendingEvent::Message(message) => Some(message.serial),
@@ -66,8 +68,10 @@ impl LiveFigure {
             (serials, omitted) = self.nearest_messages();
         }
         let moves: Vec<Move> = match point.map(|(x, y)| self.drawn.hit_test(x, y)) {
-            None => (0..world.plan().processes).map(on_process).chain(serials.into_iter().map(Move::Drop)).collect(),
-            Some(Some(HitTarget::Process(process) | HitTarget::Lane(process))) => vec![on_process(process)],
+            None => {
+                (0..world.plan().processes).flat_map(on_process).chain(serials.into_iter().map(Move::Drop)).collect()
+            }
+            Some(Some(HitTarget::Process(process) | HitTarget::Lane(process))) => on_process(process),
             Some(Some(HitTarget::Message(serial))) => vec![Move::Drop(serial)],
             Some(_) => Vec::new(),
         };
@@ -111,6 +115,7 @@ impl LiveFigure {
         match choice {
             Move::Crash(process) => Some(format!("Crash {}", names.of(ProcessId(process)))),
             Move::Restart(process) => Some(format!("Restart {}", names.of(ProcessId(process)))),
+            Move::Resume(process) => Some(format!("Resume {}", names.of(ProcessId(process)))),
             Move::Drop(serial) => {
                 let row = self.droppable(serial)?;
                 Some(format!(
@@ -128,6 +133,7 @@ impl LiveFigure {
         let fault = match choice {
             Move::Crash(process) => Fault::Crash { process: ProcessId(process) },
             Move::Restart(process) => Fault::Recover { process: ProcessId(process) },
+            Move::Resume(process) => Fault::Resume { process: ProcessId(process) },
             Move::Drop(serial) => {
                 let Some(row) = self.shown_run().message(serial).copied() else { return };
                 if !(row.sent..row.ended).contains(&self.event()) {

@@ -8,6 +8,7 @@ use crate::player::message::CompareMessage;
 use crate::player::run::other_fork::ComparisonSetup;
 use crate::player::run_page::menus::inspector::abridged_text;
 use crate::player::shown::Shown;
+use crate::player::what_if::story::fork_without_moves;
 use crate::scene::words::sentence::{self, with_full_stop};
 use crate::trace::{Alignment, ComparedSide, RunComparison};
 
@@ -178,6 +179,10 @@ pub(crate) fn update_comparison(player: &mut Player, message: CompareMessage) {
             }
         }
         (CompareMessage::With(other), _) => begin_comparison(player, other),
+        (CompareMessage::WithStory, _) => match fork_without_moves(player) {
+            Ok(other) => begin_comparison(player, other),
+            Err(why) => player.refuse(why),
+        },
         (CompareMessage::Pair(one, other), _) => {
             if one != player.run.branch {
                 player.switch_branch(one);

@@ -13,8 +13,9 @@ use crate::player::message::{ActMessage, Panel, QuickAction, SplitMessage};
 use crate::player::run::branches::{TOO_MANY_FORKS, clean_fork_name};
 use crate::player::run::document::fork_length;
 use crate::player::run::other_fork::PAST_CHANGED_NOTICE;
-use crate::player::run::script::{RestOfScript, SCRIPT_KEPT, without_rest_of_script};
 use crate::player::shown::Shown;
+use crate::player::what_if::redirect::with_redirections;
+use crate::player::what_if::story::is_open_to_what_ifs;
 use crate::scene::input::scene_input::Selection;
 use crate::scene::input::timestamps::TimestampKind;
 use crate::scene::words::sentence;
@@ -100,7 +101,7 @@ pub fn act(player: &mut Player, action: &Action) -> Result<(), Refused> {
 }
 
 /// Applies all of these actions as one move, or none of them. A playground first records the time that has passed
-/// since the current event, and keeps running. In an experiment, the move replaces the rest of the script.
+/// since the current event, and keeps running. In a story, the rest of the script adapts to the move.
 pub(super) fn act_together(player: &mut Player, actions: &[Action]) -> Result<(), Refused> {
     let is_live = player.is_live();
     player.playback.playing &= is_live;
@@ -114,9 +115,7 @@ pub(super) fn act_together(player: &mut Player, actions: &[Action]) -> Result<()
     let wait = wait.map(|micros| Directive::Wait { micros }.action());
     let mut steps = wait.iter().chain(actions);
     let (Some(first), Some(last)) = (steps.next(), actions.last()) else { return Ok(()) };
-    let is_experiment = player.live.as_ref().is_some_and(|live| live.experiment.is_some());
-    let taken_over = is_experiment.then(|| without_rest_of_script(player.recording(), event));
-    let start = taken_over.as_ref().map_or(player.recording(), |(past, _)| past).fork(event, first);
+    let start = player.recording().fork(event, first);
     let fork = start.and_then(|start| steps.try_fold(start, |fork, action| fork.fork(fork.last(), action)));
     let fork = fork.map_err(|refusal| {
         player.refuse(format!("You can't do that now: {}.", refusal.to_text(player.names())));
@@ -127,6 +126,7 @@ pub(super) fn act_together(player: &mut Player, actions: &[Action]) -> Result<()
         player.notify_end();
         return Err(Refused);
     }
+    let fork = if is_open_to_what_ifs(player) { with_redirections(fork) } else { fork };
     player.playback.event = fork.last();
     if in_the_past {
         let name = format!("{} at {event}", sentence::action_in_plan(fork.algorithm().as_ref(), fork.plan(), last));
@@ -145,13 +145,6 @@ pub(super) fn act_together(player: &mut Player, actions: &[Action]) -> Result<()
     let changes_clock = matches!(last, Action::Fault(Fault::StepClock { .. } | Fault::SlewClock { .. }));
     if changes_clock && player.has_clock_switch() {
         show_clocks(player, TimestampKind::Physical);
-    }
-    match taken_over.map(|(_, rest)| rest) {
-        Some(RestOfScript::Dropped) if !in_the_past => {
-            player.notify("You took over, so the rest of the experiment won’t happen. Undo brings it back.".to_owned());
-        }
-        Some(RestOfScript::Kept) => player.notify(SCRIPT_KEPT.to_owned()),
-        _ => {}
     }
     if !is_live {
         player.record_to(fork_length(player.playback.event, length));

@@ -8,6 +8,8 @@ pub enum CompareMessage {
     /// Begins or ends a comparison with another fork.
     Toggle,
     With(usize),
+    /// Compares the shown run with the same run without the user's moves.
+    WithStory,
     /// Shows the first branch and compares it with the second.
     Pair(usize, usize),
     /// Toggles between drawing both runs on the same lanes and one above the other.

@@ -74,4 +74,6 @@ pub enum BranchMessage {
     /// Undoes the last act. If the act made a fork, the fork is kept.
     Undo,
     Redo,
+    /// Undoes every move, and shows the run as it was before the first one.
+    BackToStory,
 }

@@ -6,6 +6,7 @@ use crate::player::Player;
 use crate::player::message::BranchMessage;
 use crate::player::run::other_fork::ComparisonSetup;
 use crate::player::shown::Shown;
+use crate::player::what_if::story::undo_every_move;
 use crate::trace::{BranchFuture, Recording, RemovedBranch};
 
 /// Most entries of the undo stack.
@@ -99,6 +100,16 @@ impl Player {
         self.push_undo(UndoEntry::FutureReplaced(before, (self.run.branch, self.playback.event), future));
     }
 
+    /// Gives the first branch another future after the event `last_shared`, and shows it at `event`. It can be undone.
+    pub(crate) fn replace_first_branch(&mut self, last_shared: u32, recording: Recording, event: u32) {
+        let before = (self.run.branch, self.playback.event);
+        let mut future = Box::new(BranchFuture::new(0, last_shared, recording));
+        self.run.branches.exchange(&mut future);
+        self.clear_caches();
+        self.jump_to((0, event));
+        self.push_undo(UndoEntry::FutureReplaced(before, (0, self.playback.event), future));
+    }
+
     /// Replaces the run by the same one under other settings, in a way that can be undone.
     pub fn replace_run_with_undo(&mut self, next: Shown) {
         let previous = self.replace_run(next);
@@ -152,6 +163,7 @@ impl Player {
                 }
                 None => self.refuse("There is nothing to undo.".to_owned()),
             },
+            BranchMessage::BackToStory => undo_every_move(self),
             BranchMessage::Redo => match self.undo_stack.redo_entries.pop() {
                 Some(entry) => {
                     let undo_entry = self.apply_undo_entry(entry, true);

@@ -100,6 +100,7 @@ impl Replay {
         if is_wait && old.world_at(*after).next_event_time().is_none_or(|next| next >= row.at) {
             return;
         }
+        let is_redirection = matches!(action, Action::Directive(Directive::Redirect { .. }));
         let at = if is_wait { time_of(old, *after) } else { row.at };
         let is_reached = self.run_to(Moment::after(old, *after, at));
         let world = self.recording.head();
@@ -111,6 +112,9 @@ impl Replay {
         let translated = translate(action);
         let redirected = translated.iter().flat_map(|action| for_other_leaders(action, &old.world_at(*after), world));
         let Some(action) = translated.iter().cloned().chain(redirected).find(applies) else {
+            if is_redirection {
+                return;
+            }
             let what = sentence::action_in_plan(&**old.algorithm(), old.plan(), action);
             return self.dropped.push(format!("“{what}” at {at}"));
         };
@@ -127,7 +131,7 @@ impl Replay {
         self.recording =
             self.recording.truncated_with(last, decisions.map(|(after, action)| Decision { after, action }));
         self.recording.record_to(last + 2 + u32::from(micros > 0));
-        self.replayed_count += usize::from(!is_wait);
+        self.replayed_count += usize::from(!is_wait && !is_redirection);
     }
 
     /// Says that the run restarted, and what became of the moves.

@@ -9,6 +9,8 @@ use crate::player::message::{RunMessage, SetupMessage};
 use crate::player::run::moves::{Replay, Translate};
 use crate::player::shown::{RECORDED_AHEAD, Shown};
 use crate::player::state::live::Live;
+use crate::player::what_if::redirect::with_redirections;
+use crate::player::what_if::story::is_open_to_what_ifs;
 use crate::player::{Player, PlayerInput};
 use crate::scene::input::scene_input::Selection;
 use crate::sim::{BuiltinScenario, CURRENT_RULES, Plan};
@@ -127,7 +129,9 @@ impl Shown {
         let start = Recording::new(self.run.entry.algorithm(&plan), Rc::new(plan), Vec::new());
         let now = self.world().now().after(self.waited());
         let replay = Replay::of(self.recording(), self.playback.event, now, start, translate);
-        let branches = self.branches_around(replay.recording.clone());
+        let replayed = replay.recording.clone();
+        let replayed = if is_open_to_what_ifs(self) { with_redirections(replayed) } else { replayed };
+        let branches = self.branches_around(replayed);
         let branch = branches.list().len() - 1;
         let mut next = Shown::from_branches(self.run.entry, branches, branch, replay.playhead);
         next.live = self.live.as_ref().map(|live| Live {

@@ -133,7 +133,7 @@ impl Incident {
                 | Directive::LoopContinues
                 | Directive::Link { .. }
                 | Directive::AutomaticRequests { .. } => Some((event, directive.caption().to_owned())),
-                Directive::Draw(..) | Directive::InitialDraw(..) => None,
+                Directive::Draw(..) | Directive::InitialDraw(..) | Directive::Redirect { .. } => None,
             }));
             match liveness.and_then(|property| replayed.after.progress(property)) {
                 Some(LivenessProgress::Reached) => was_true = true,
@@ -252,12 +252,7 @@ impl Incident {
 }
 
 /// Adds the operation that begins in this event, and ends those that return in it.
-pub(in crate::scene) fn note_calls(
-    calls: &mut Vec<ClientCall>,
-    recording: &Recording,
-    event: u32,
-    replayed: &ReplayedEvent,
-) {
+pub fn note_calls(calls: &mut Vec<ClientCall>, recording: &Recording, event: u32, replayed: &ReplayedEvent) {
     let (algorithm, step) = (recording.algorithm(), &replayed.step);
     let (row, process) = (&step.row, step.row.process);
     let indications = step.effects.list.iter().take(step.done).filter_map(|entry| match &entry.effect {

@@ -128,7 +128,7 @@ impl Outline {
     }
 
     /// The outline of exactly the events from `first` to `last`.
-    pub(super) fn between(recording: &Recording, first: u32, last: u32) -> Outline {
+    pub fn between(recording: &Recording, first: u32, last: u32) -> Outline {
         let mut outline = Outline { first, ..Outline::default() };
         recording.rows(first, last).for_each(|(event, row)| outline.read(recording, event, row));
         outline

@@ -129,7 +129,7 @@ fn directive_of(recording: &Recording, event: u32) -> Option<Directive> {
 }
 
 /// "A, B, and C", or "7 processes".
-pub(crate) fn group_name(processes: &[ProcessId], names: ProcessNames<'_>) -> String {
+pub fn group_name(processes: &[ProcessId], names: ProcessNames<'_>) -> String {
     match processes.len() {
         1..=MAX_NAMED => listed(&names.of_each(processes)),
         count => format!("{count} processes"),

@@ -209,7 +209,7 @@ fn fits(headline: &str) -> bool {
 }
 
 /// A client's request, such as "write 5". Only a name of one letter is kept before the value, as in "write x=1".
-pub(super) fn request_caption(recording: &Recording, event: u32) -> String {
+pub fn request_caption(recording: &Recording, event: u32) -> String {
     let Some(Action::Request { offer, argument, .. }) = recording.act(event) else { return String::new() };
     let Some(kind) = recording.algorithm().offers().get(usize::from(*offer)) else { return String::new() };
     let arguments = arguments_of(&**recording.algorithm(), *offer);

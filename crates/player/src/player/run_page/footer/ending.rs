@@ -43,7 +43,7 @@ pub struct Ending {
     stop: Stop,
     change: u32,
     /// The event at which the outcome is shown.
-    pub(super) shown_at: u32,
+    pub(crate) shown_at: u32,
     /// The copy of the run that was played.
     recording: Recording,
     /// The last state that was reached.
@@ -66,7 +66,7 @@ pub(in crate::player::run_page) fn ending_of(shown: &Shown, change: u32) -> Rc<E
 
 impl Ending {
     /// Plays the run from the event `change` until it is quiet, stops, or reaches the limit.
-    fn of(mut recording: Recording, change: u32) -> Ending {
+    pub(crate) fn of(mut recording: Recording, change: u32) -> Ending {
         let stretch = STRETCH_EVENTS.max(STRETCH_EVENTS_PER_PROCESS * u32::from(recording.plan().processes));
         let (mut stop, mut samples) = (Stop::Busy, Vec::<Rc<World>>::new());
         let mut world = play_to(&mut recording, change);

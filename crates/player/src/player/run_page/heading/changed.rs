@@ -4,7 +4,10 @@ use crate::scene::words::moves::moves_up_to;
 
 use crate::player::run_page::footer::ending::ending_of;
 use crate::player::shown::Shown;
+use crate::player::what_if::redirect::own_moves;
 use crate::scene::words::telling;
+use crate::sim::directive::Directive;
+use crate::trace::Decision;
 
 /// The run as it was before somebody changed it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,7 +40,12 @@ pub(crate) fn change_summary(shown: &Shown) -> Option<String> {
 /// is none while the future is cut off, because the outcome of a change would reveal it.
 pub(in crate::player::run_page) fn last_change(shown: &Shown) -> Option<u32> {
     let is_whole_run = !shown.questions.is_past_only && shown.lens.viewpoint().is_none();
-    let last_action = shown.recording().decisions().last().map(|decision| decision.after);
+    let decisions = shown.recording().decisions();
+    let is_redirection = |decision: &Decision| matches!(decision.action.directive(), Some(Directive::Redirect { .. }));
+    let last_action = match decisions.last() {
+        Some(last) if is_redirection(last) => own_moves(shown.recording()).next_back().map(|event| event - 1),
+        last => last.map(|decision| decision.after),
+    };
     let before = last_action.max(fork_point(shown).map(|(_, last_shared)| last_shared)).filter(|_| is_whole_run)?;
     Some(before.saturating_add(1))
 }

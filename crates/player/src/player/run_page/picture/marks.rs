@@ -17,6 +17,7 @@ use crate::player::run_page::playground::experiment::key_events;
 use crate::player::run_page::playground::headline::told;
 use crate::player::shown::Shown;
 use crate::player::state::question::Phase;
+use crate::player::what_if::what_if;
 use crate::question::AnswerTarget;
 use crate::scene::draw::display_list::HitTarget;
 use crate::scene::input::scene_input::Selection;
@@ -85,6 +86,7 @@ pub fn add_watch_marks(shown: &Shown, options: &mut RunOptions) {
         matches!(shown.selection.selection, Selection::Process(_) | Selection::Message(_) | Selection::Link(..));
     options.preview =
         shown.selection.previewed_fault.clone().filter(|_| has_menu).or_else(|| shown.dragged_partition());
+    options.kept_in_view.extend(cause_and_effect(shown));
     if shown.is_live() {
         options.told_process = told(shown).and_then(|told| told.process);
         options.motion = motion(shown);
@@ -97,6 +99,22 @@ pub fn add_watch_marks(shown: &Shown, options: &mut RunOptions) {
             options.kept_in_view.extend(events_to_keep(shown));
         }
     }
+}
+
+/// In a what-if, the moves and what has come of them so far. A live Timeline folds nothing, so it scrolls on until the
+/// first difference.
+fn cause_and_effect(shown: &Shown) -> Vec<u32> {
+    let Some(what_if) = what_if(shown) else { return Vec::new() };
+    let now = shown.playback.event;
+    let first_move = what_if.moves.first().copied().unwrap_or(now);
+    let effect = what_if.first_difference.as_ref().map_or(what_if.ends_at, |difference| difference.event);
+    let from = if shown.is_live() { effect } else { first_move };
+    if !(from..=what_if.ends_at).contains(&now) {
+        return Vec::new();
+    }
+
+    let steps = what_if.steps.iter().map(|step| step.event).filter(|event| *event >= first_move);
+    steps.chain(what_if.causal_path.iter().copied()).filter(|event| *event <= now).collect()
 }
 
 /// The user's latest change until its outcome is reached, and the key steps that led to a violation.

@@ -1,0 +1,90 @@
+//! A what-if is a story in which the user has made a move. This plays it to its end and says what the move changed.
+
+mod changes;
+mod difference;
+mod ending;
+mod outcomes;
+pub(crate) mod redirect;
+mod steps;
+pub(crate) mod story;
+
+use std::rc::Rc;
+
+use crate::model::digest_of;
+use crate::player::cache::Cache;
+use crate::player::shown::Shown;
+use crate::scene::run_view::key_steps::KeyStep;
+use crate::trace::{Recording, RunComparison};
+
+pub use changes::Row;
+pub use difference::Difference;
+use ending::PlayedRuns;
+use story::Story;
+
+/// A story with the user's moves, compared with the story as it was written.
+pub struct WhatIf {
+    /// The changed run, recorded at least up to `ends_at`.
+    pub recording: Recording,
+    /// The key steps after the story's start, in order. The last one is at `ends_at`.
+    pub steps: Vec<KeyStep>,
+    /// The events of the user's moves, in order.
+    pub moves: Vec<u32>,
+    /// The first step after the latest move at which the two runs differ in a way that matters.
+    pub first_difference: Option<Difference>,
+    /// The events that lead from the moves to the first difference.
+    pub causal_path: Vec<u32>,
+    pub ends_at: u32,
+    /// One sentence about the most important change.
+    pub conclusion: String,
+    pub rows: Vec<Row>,
+    /// A sentence for each entry of the script that was redirected, was skipped, or is still waiting.
+    pub notes: Vec<String>,
+}
+
+/// The key has the address of the plan, which the cached recording keeps alive, a digest of the decisions, and the
+/// story's first and last event.
+pub(crate) type WhatIfCache = Cache<(usize, u64, u32, u32), WhatIf>;
+
+/// The shown run as a what-if. There is none in a free run or an unchanged story, or where it would reveal too much.
+pub fn what_if(shown: &Shown) -> Option<Rc<WhatIf>> {
+    let recording = shown.recording();
+    if recording.decisions().is_empty() || shown.lens.process.is_some() || shown.hides_future() {
+        return None;
+    }
+    let story = Story::of(shown).filter(|_| shown.incident().is_none())?;
+    let first_move = redirect::own_moves(recording).next()?;
+
+    let key = (Rc::as_ptr(recording.plan()).addr(), digest_of(&recording.decisions()), story.starts_at, story.ends_at);
+    Some(shown.caches.what_if.get_or_compute(key, || WhatIf::of(recording, &story, first_move)))
+}
+
+impl WhatIf {
+    fn of(recording: &Recording, story: &Story<'_>, first_move: u32) -> WhatIf {
+        let moves: Vec<u32> = redirect::own_moves(recording).collect();
+        let last_move = moves.last().copied().unwrap_or(first_move);
+        let runs = PlayedRuns::of(recording, story.ends_at, last_move);
+
+        let comparison = RunComparison::new(runs.recordings(), runs.shared);
+        let other_outcome = difference::first_other_outcome(&runs, &comparison);
+        let ends_at = runs.ending(other_outcome.as_ref().map(|difference| difference.event));
+        let (change, rows) = changes::changes(&runs, &moves, ends_at);
+
+        // A run can also end differently because something fails to happen, which no outcome marks.
+        let other_step = || difference::first_other_step(&runs, &comparison, ends_at).filter(|_| change.is_some());
+        let first_difference = other_outcome.or_else(other_step);
+        let difference_at = first_difference.as_ref().map(|difference| difference.event);
+        let subject = if moves.len() > 1 { "moves" } else { "move" };
+        let conclusion = change.unwrap_or_else(|| format!("Your {subject} didn’t change the outcome."));
+        WhatIf {
+            steps: steps::steps(&runs.changed.recording, story, &moves, difference_at, ends_at),
+            causal_path: difference::causal_path(&runs, &comparison, &moves, difference_at),
+            notes: redirect::notes(&runs, ends_at),
+            recording: runs.changed.recording,
+            moves,
+            first_difference,
+            ends_at,
+            conclusion,
+            rows,
+        }
+    }
+}
