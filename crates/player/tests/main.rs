@@ -13,3 +13,4 @@ mod restarting;
 mod scripts;
 mod stories;
 mod twin_worlds;
+mod what_ifs;
