@@ -1,13 +1,17 @@
 //! One clock plays every story: it holds at the key steps, and pauses at the ending.
 
 use orrery_atlas::catalog;
-use orrery_player::player::message::{Drawer, PlayMessage, PlaybackMessage, RunMessage};
+use orrery_player::player::message::{Drawer, PlayButton, PlayMessage, PlaybackMessage, RunMessage};
 use orrery_player::player::run_page::footer::stories::{next_story, story_list};
 use orrery_player::player::run_page::heading::lines::Heading;
+use orrery_player::player::run_page::heading::narration::is_violated_at;
+use orrery_player::player::run_page::playground::buttons::button;
+use orrery_player::player::run_page::playground::headline::told;
 use orrery_player::player::run_page::playground::pace::{SPEEDS, nearest_speed};
 use orrery_player::player::run_page::story::story;
+use orrery_player::player::what_if::what_if;
 use orrery_player::player::{Player, PlayerInput};
-use orrery_sim::model::SECOND;
+use orrery_sim::model::{SECOND, digest_of};
 
 const FRAME: u64 = SECOND / 50;
 
@@ -78,7 +82,10 @@ fn every_story_holds_at_each_key_step_for_its_words_and_pauses_at_its_ending() {
 
             // No frame goes past a hold, so long frames see every one of them.
             let mut told = Vec::new();
-            while player.playback.playing {
+            for _ in 0..5_000 {
+                if !player.playback.playing {
+                    break;
+                }
                 let (event, hold) = (player.playback.event, std::mem::take(&mut player.playback.holds.left));
                 if hold > SECOND {
                     let Heading { title, headline, .. } = heading(&player);
@@ -119,6 +126,47 @@ fn a_story_stays_at_its_ending_until_play_continues_the_run() {
     (0..500).for_each(|_| run_frame(&mut player, FRAME));
     assert!(player.playback.playing && player.playback.event > ending && story(&player).is_none());
     assert!(!heading(&player).headline.ends_with('?'));
+}
+
+#[test]
+fn after_a_random_move_each_first_story_pauses_at_its_first_difference_and_ends_on_what_changed() {
+    let mut ended_count = 0;
+    for (entry, seed) in catalog::loaded().iter().zip(0u32..) {
+        let (id, mut player) = (entry.card.id, first_story(entry.card.id));
+        let (start, end) = (player.playback.event, *key_steps(&player).last().unwrap());
+        let throw = digest_of(&seed);
+        player.handle(PlaybackMessage::Step((throw % u64::from(end - start)) as i32));
+        let buttons = [PlayButton::Crash, PlayButton::PartitionOrHeal, PlayButton::MainRequest];
+        let mut possible = buttons.into_iter().cycle().skip((throw >> 32) as usize % 3);
+        player.handle(PlayMessage::Press(possible.find(|pressed| button(&player, *pressed).is_some()).unwrap()));
+        let Some(what_if) = what_if(&player) else { panic!("{id}: {:?}", player.feedback.notice) };
+
+        let mut pauses = Vec::new();
+        for _ in 0..5_000 {
+            if player.playback.event >= what_if.ends_at {
+                break;
+            }
+            let headline = heading(&player).headline;
+            assert!(!headline.is_empty() && !headline.ends_with('?'), "{id}: “{headline}”");
+            if !player.playback.playing {
+                pauses.push(player.playback.event);
+                player.handle(PlaybackMessage::TogglePlay);
+            }
+            run_frame(&mut player, 20 * SECOND);
+            if std::mem::take(&mut player.playback.holds.left) > SECOND {
+                assert_eq!(told(&player).map(|told| told.event), Some(player.playback.event), "{id}");
+            }
+        }
+        let difference = what_if.first_difference.as_ref().map(|it| it.event).filter(|it| *it < what_if.ends_at);
+        assert!(difference.is_none_or(|event| pauses.contains(&event)), "{id}: {pauses:?}");
+        assert!(
+            pauses.iter().all(|event| Some(*event) == difference || is_violated_at(&player, *event)),
+            "{id}: {pauses:?}"
+        );
+        assert_eq!((player.playback.event, &heading(&player).headline), (what_if.ends_at, &what_if.conclusion), "{id}");
+        ended_count += u32::from(!player.playback.playing);
+    }
+    assert_eq!(ended_count as usize, catalog::loaded().len());
 }
 
 #[test]

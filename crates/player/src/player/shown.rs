@@ -165,8 +165,9 @@ pub struct Caches {
     /// The stories of the shown algorithm or program.
     pub story_list: Cache<(), Vec<ListedStory>>,
     pub(crate) story: StoryCache,
-    /// The simulated time that the clock spends between two key steps, keyed by the branch and their events.
-    pub(crate) stretch: Cache<(usize, u32, u32), u64>,
+    pub(crate) changed_story: Cache<crate::player::run_page::story::SameWhatIf, crate::player::run_page::story::Story>,
+    /// The simulated time that the clock spends between two key steps, keyed by the branch, its decisions, and their events.
+    pub(crate) stretch: Cache<(usize, usize, u32, u32), u64>,
     /// The scenario after the one with this id.
     pub next_scenario: Cache<&'static str, Option<BuiltinScenario>>,
     /// Comparison of two branches.

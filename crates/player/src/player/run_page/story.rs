@@ -10,6 +10,7 @@ use crate::player::run_page::picture::outline::outline;
 use crate::player::run_page::playground::experiment;
 use crate::player::shown::Shown;
 use crate::player::state::question::Phase;
+use crate::player::what_if::{WhatIf, what_if};
 use crate::trace::Recording;
 
 /// A run with a start, key steps, and an ending.
@@ -57,13 +58,28 @@ pub(crate) struct Key {
     has_goal: bool,
 }
 
+pub(crate) struct SameWhatIf(Rc<WhatIf>);
+
+impl PartialEq for SameWhatIf {
+    fn eq(&self, other: &SameWhatIf) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
 pub(crate) type StoryCache = Cache<Key, Story>;
 
 /// The story of the shown run. A free run has none, and neither has the whole run behind one process's view.
 pub fn story(shown: &Shown) -> Option<Rc<Story>> {
+    let changed = what_if(shown).filter(|_| shown.is_watched());
+    let changed = changed.map(|what_if| {
+        shown.caches.changed_story.get_or_compute(SameWhatIf(what_if.clone()), || of_what_if(shown, &what_if))
+    });
     if shown.is_live() {
-        let story = experiment::scripted(shown)?.story.clone();
+        let story = changed.or_else(|| Some(experiment::scripted(shown)?.story.clone()))?;
         return (shown.playback.event <= story.end()).then_some(story);
+    }
+    if changed.is_some() {
+        return changed;
     }
     if shown.lens.process.is_some() && shown.lens.viewpoint().is_none() {
         return None;
@@ -84,7 +100,25 @@ pub fn story(shown: &Shown) -> Option<Rc<Story>> {
 pub fn is_over(shown: &Shown) -> bool {
     match story(shown) {
         Some(story) => shown.playback.event >= story.end(),
-        None => experiment::scripted(shown).is_some(),
+        None => experiment::scripted(shown).is_some() || what_if(shown).is_some(),
+    }
+}
+
+fn of_what_if(shown: &Shown, what_if: &WhatIf) -> Story {
+    let experiment = experiment::current(shown);
+    let start = experiment.map_or_else(|| opening_step(shown), |experiment| experiment.starts_at);
+    let start = what_if.steps.first().map_or(start, |first| start.min(first.event.saturating_sub(1)));
+
+    // A guide's figure has no room to say what the difference is.
+    let is_figure = experiment.is_some_and(|experiment| experiment.figure_speed.is_some());
+    let difference = what_if.first_difference.as_ref().filter(|_| !is_figure).map(|difference| difference.event);
+    let pauses = difference.into_iter().chain([what_if.ends_at]).collect();
+    Story {
+        start,
+        steps: what_if.steps.clone(),
+        pauses,
+        moves: what_if.moves.clone(),
+        recording: what_if.recording.clone(),
     }
 }
 

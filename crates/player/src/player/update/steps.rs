@@ -1,7 +1,7 @@
 //! The steps that every message goes through. An owner with messages of its own calls them one by one.
 
 use crate::model::ProcessId;
-use crate::player::message::PlaybackMessage;
+use crate::player::message::{PlayMessage, PlaybackMessage};
 use crate::player::player::Notice;
 use crate::player::questions::asked::{interpret_as_answer, refresh_question};
 use crate::player::run_page::drawer::{needs_drawer, refuse_tools};
@@ -11,6 +11,7 @@ use crate::player::run_page::menus::inspector::selection_sentence;
 use crate::player::run_page::overlay::summary::record_seen;
 use crate::player::run_page::playground::clock::{Frame, end_hold, run_clock};
 use crate::player::shown::DEFAULT_SPEED_INDEX;
+use crate::player::what_if::what_if;
 use crate::player::{Player, PlayerInput, tools};
 use crate::scene::input::scene_input::Selection;
 use crate::scene::input::time_scale::TimeAxis;
@@ -105,6 +106,13 @@ impl Player {
             // Undoing a move or changing a setting doesn't pause a playground.
             self.playback.playing |=
                 old.is_playing_live && message.is_some_and(|message| message.handling().changes_run);
+
+            // After a move in a story, the run plays on to show what comes of it.
+            let is_move = matches!(message, Some(PlayerInput::Act(_) | PlayerInput::Play(PlayMessage::Press(_))));
+            let event = self.playback.event;
+            let is_what_if = || what_if(self).is_some_and(|it| event < it.ends_at && it.moves.contains(&event));
+            let plays_on = is_move && self.is_live() && is_what_if();
+            self.playback.playing |= plays_on;
             let is_step = matches!(message, Some(PlayerInput::Playback(_) | PlayerInput::ShowWhy(_)));
             let tells_step = is_step && !self.playback.playing;
             self.follow_playground(tells_step);

@@ -54,6 +54,10 @@ pub fn what_if(shown: &Shown) -> Option<Rc<WhatIf>> {
     let story = Story::of(shown).filter(|_| shown.incident().is_none())?;
     let first_move = redirect::own_moves(recording).next()?;
 
+    // A playground that has played on past its ending is a free run. A move there may come after a wait.
+    if shown.is_live() && first_move > story.ends_at.saturating_add(2) {
+        return None;
+    }
     let key = (Rc::as_ptr(recording.plan()).addr(), digest_of(&recording.decisions()), story.starts_at, story.ends_at);
     Some(shown.caches.what_if.get_or_compute(key, || WhatIf::of(recording, &story, first_move)))
 }

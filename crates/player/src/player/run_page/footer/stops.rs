@@ -14,6 +14,7 @@ use crate::player::run_page::footer::ending::ending_of;
 use crate::player::run_page::heading::changed::last_change;
 use crate::player::run_page::picture::outline::outline;
 use crate::player::shown::Shown;
+use crate::player::what_if::what_if;
 use crate::sim::{EventKind, EventRow, flags};
 use crate::trace::Recording;
 use crate::verdicts::lab_findings::{lab_run, step_of_line};
@@ -40,6 +41,9 @@ impl Shown {
         if self.is_live() {
             // A playground has no end, and it must not look ahead.
             return self.playback.event;
+        }
+        if let Some(what_if) = what_if(self) {
+            return what_if.ends_at;
         }
         if let Some(change) = last_change(self) {
             return ending_of(self, change).shown_at;
@@ -73,7 +77,12 @@ pub fn timeline(shown: &Shown) -> Vec<KeyStep> {
     if start > 0 {
         stops.insert(0, stop(0, "Setup"));
     }
-    stops.extend(lab_stops(shown).unwrap_or_else(|| key_steps(shown.recording(), &outline(shown), (start, end))));
+    let of_what_if = || what_if(shown).map(|what_if| what_if.steps.clone());
+    stops.extend(
+        lab_stops(shown)
+            .or_else(of_what_if)
+            .unwrap_or_else(|| key_steps(shown.recording(), &outline(shown), (start, end))),
+    );
     if let Some(turn) = shown.incident().and_then(|incident| incident.turning_point()).filter(|turn| *turn <= end) {
         stops.retain(|other| other.event != turn && other.event != end);
         let is_wrong_step = shown.incident().is_some_and(|incident| incident.wrong_step.is_some());

@@ -19,6 +19,7 @@ use crate::player::run_page::overlay::summary::{SummaryView, summary_view};
 use crate::player::run_page::picture::outline::outline;
 use crate::player::run_page::story::story;
 use crate::player::shown::Shown;
+use crate::player::what_if::what_if;
 use crate::question::QuestionRef;
 use crate::sim::flags;
 use crate::verdicts::lab_findings::lab_run;
@@ -75,6 +76,9 @@ pub(crate) fn watched_text(shown: &Shown) -> (String, String) {
 
 /// Like [`watched_text`], for this step.
 pub fn watched_text_at(shown: &Shown, event: u32) -> (String, String) {
+    if let Some(text) = what_if_text(shown, event) {
+        return text;
+    }
     let (story, incident) = (shown_story(shown), shown.incident());
     // A built-in algorithm has its own words for a safety violation.
     let is_told =
@@ -118,6 +122,18 @@ pub fn watched_text_at(shown: &Shown, event: u32) -> (String, String) {
         Some(conclusion) => (conclusion, format!("{} {}", step.headline, step.reason).trim_end().to_owned()),
         None => (step.headline, step.reason),
     }
+}
+
+/// The words at a what-if's first difference and at its ending.
+pub(crate) fn what_if_text(shown: &Shown, event: u32) -> Option<(String, String)> {
+    let what_if = what_if(shown)?;
+    if event == what_if.ends_at {
+        // The step itself moves to the second line, because the picture shows it.
+        let (step, _) = live_text(shown, event);
+        return Some((what_if.conclusion.clone(), if step == what_if.conclusion { String::new() } else { step }));
+    }
+    let step = what_if.first_difference.as_ref().filter(|it| it.event == event).map(|_| shown.narration(event))?;
+    Some((step.headline, step.reason))
 }
 
 /// The scenario whose annotations and landmarks apply at this step. They may draw on the whole system and on what

@@ -60,7 +60,6 @@ pub fn requesters(shown: &Shown) -> Vec<ProcessId> {
 /// What the button does now. It is `None` if it can't do anything.
 pub fn button(shown: &Shown, button: PlayButton) -> Option<MenuChoice> {
     let world = shown.world();
-    let process_count = world.plan().processes;
     let fault = |name: String, icon, fault| action_choice(shown, name, icon, Action::Fault(fault));
     let is_down =
         |process: &ProcessId| world.host(*process).is_some_and(|host| host.status() == ProcessStatus::Crashed);

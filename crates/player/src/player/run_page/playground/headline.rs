@@ -17,7 +17,7 @@ use crate::player::run::playback::Stop;
 use crate::player::run_page::heading::lines::split_explanation;
 use crate::player::run_page::heading::live;
 use crate::player::run_page::heading::live::{live_text, violated_property};
-use crate::player::run_page::heading::narration::is_violated_at;
+use crate::player::run_page::heading::narration::{is_violated_at, what_if_text};
 use crate::player::run_page::picture::outline::outline_up_to;
 use crate::player::run_page::story::story;
 use crate::player::shown::Shown;
@@ -50,7 +50,7 @@ pub fn text(shown: &Shown) -> (String, String) {
         (None, None) => opening(shown),
     };
     let is_at_rest = shown.playback.event > 0 && is_quiet(shown) && violated_property(shown).is_none();
-    if is_at_rest && experiment::scripted(shown).is_none() {
+    if is_at_rest && story(shown).is_none() {
         return (headline, format!("{detail} Nothing else will happen until your next move.").trim_start().to_owned());
     }
     (headline, detail)
@@ -76,14 +76,13 @@ pub fn is_news(shown: &Shown) -> bool {
 
 /// The event at which the run opens.
 fn start(shown: &Shown) -> u32 {
-    let start = experiment::current(shown).filter(|_| story(shown).is_some()).map_or(0, |it| it.starts_at);
-    if start <= shown.playback.event { start } else { 0 }
+    story(shown).map(|story| story.start).filter(|start| *start <= shown.playback.event).unwrap_or(0)
 }
 
 /// The words before the first key step: the situation of a story, or the setting of a free run.
 fn opening(shown: &Shown) -> (String, String) {
     let section = shown.playground_section();
-    let situation = match experiment::scripted(shown) {
+    let situation = match experiment::current(shown).filter(|_| story(shown).is_some()) {
         Some(experiment) => &experiment.scenario.situation,
         None if has_usual_settings(shown) => &section.setting,
         None => "",
@@ -234,6 +233,11 @@ fn sentence(shown: &Shown, event: u32) -> Told {
         let headline = experiment.scenario.ending.clone();
         let detail = ending_detail(shown, experiment);
         return Told { event, headline, detail, is_remark: false, subject: Subject::System, process: None, world };
+    }
+
+    if let Some((headline, detail)) = what_if_text(shown, event) {
+        let process = recording.row(event).and_then(EventRow::at_process);
+        return Told { event, headline, detail, is_remark: false, subject: Subject::Step, process, world };
     }
 
     // A wait has no words of its own, so it's told as the step before it.

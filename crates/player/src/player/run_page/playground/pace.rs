@@ -96,7 +96,8 @@ fn stretch_speed(shown: &Shown) -> u64 {
     };
     let from = story.step_before(event + 1);
     let measure = || distance(&story.recording, (from, to), min_gap(shown));
-    let distance = shown.caches.stretch.get_or_compute((shown.run.branch, from, to), measure);
+    let distance =
+        shown.caches.stretch.get_or_compute((shown.run.branch, shown.recording().decisions().len(), from, to), measure);
     usual.max(distance.saturating_mul(SECOND) / allowed)
 }
 

@@ -14,6 +14,7 @@ use crate::player::lookup::time_of;
 use crate::player::message::{ActMessage, PlayButton, PlayMessage, PlaybackMessage, QuickAction, SelectionMessage};
 use crate::player::run_page::heading::narration::is_violated_at;
 use crate::player::run_page::playground::buttons::target;
+use crate::player::run_page::story::story;
 use crate::scene::input::scene_input::Selection;
 use crate::sim::World;
 
@@ -126,7 +127,7 @@ pub(crate) fn follow(player: &mut Player, tells_step: bool) {
     } else {
         tell_latest(player);
     }
-    let is_at_start = experiment::scripted(player).is_some_and(|experiment| experiment.starts_at == event);
+    let is_at_start = story(player).is_some_and(|story| story.start == event);
     let is_on_its_way = player.playback.stop.is_some();
     if player.playback.playing
         && !is_on_its_way
