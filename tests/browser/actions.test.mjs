@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { goTo, marks, open, openTool, orrery, painted, press, sentences, start } from "./harness.mjs";
-import { chips, chooseAt, clickAt, headline, playgroundPath } from "./live.mjs";
+import { chips, chooseAt, clickAt, headline, playgroundPath, speedMenu } from "./live.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -57,25 +57,24 @@ async function paintedBy(page, act) {
 test("the playback controls and the buttons of the filter move the step counter", async (t) => {
   const page = await visit(t);
   const counter = page.locator(".step-clock");
-  for (const [name, step] of [["Go to the start", 0], ["Forward one step", 1], ["Forward one step", 2], ["Back one step", 1]]) {
+  for (const [name, step] of [["Replay", 0], ["Forward one step", 1], ["Forward one step", 2], ["Back one step", 1]]) {
     await click(page, name);
     assert.match(await counter.textContent(), new RegExp(`^Step ${step} · .*\\d ms`), name);
     assert.equal(await page.getByRole("button", { name: "Back one step" }).isDisabled(), step === 0, name);
   }
-  for (const [position, speed] of [["0", "¼× speed"], ["4", "4× speed"]]) {
-    await page.getByRole("slider", { name: "Speed" }).fill(position);
-    await page.getByText(speed, { exact: true }).waitFor();
-  }
-  for (const name of ["Play to the next key event", "Continue"]) {
+  await speedMenu(page).selectOption({ label: "2×" });
+  await press(page, "+");
+  assert.equal(await speedMenu(page).locator("option:checked").textContent(), "4×");
+  for (const name of ["Next key step", "Play"]) {
     const earlier = await counter.textContent();
     await click(page, name);
-    await page.getByRole("button", { name: "Play to the next key event" }).waitFor();
+    await page.getByRole("button", { name: "Play", exact: true }).waitFor();
     assert.notEqual(await counter.textContent(), earlier, name);
-    assert.equal(await page.locator(".story .is-now").count(), 1, `${name} stops at a key event`);
+    assert.equal(await page.locator(".story [aria-current=step]").count(), 1, `${name} stops at a key step`);
   }
 
-  await click(page, "Go to the start");
-  assert.ok(await page.getByRole("button", { name: "Go to the start" }).isDisabled());
+  await click(page, "Replay");
+  assert.ok(await page.getByRole("button", { name: "Back one step" }).isDisabled());
   await page.getByLabel("Filter the steps").fill("timer fires");
   await painted(page);
   const matches = await page.locator(".events button").allTextContents();

@@ -1,7 +1,7 @@
 // The frames of a running playground, for `cargo xtask bench-web --only playground`, `--only clocks`, and `--only longPlaygrounds`.
 
 import { open, orrery, painted, press } from "./harness.mjs";
-import { playgroundPath } from "./live.mjs";
+import { playgroundPath, speedMenu, storyPath } from "./live.mjs";
 
 const SECONDS = 3;
 
@@ -43,8 +43,7 @@ async function frameTimes(site, runs, algorithm, processes, events, buttons = []
 
 /** The same time while the first experiment plays. */
 async function experimentFrameTime(site, algorithm) {
-  const { page, context } = await open(site, { width: 1366, height: 657, reducedMotion: false, view: null, path: playgroundPath(algorithm) });
-  await page.getByRole("button", { name: /^Try this/ }).click();
+  const { page, context } = await open(site, { width: 1366, height: 657, reducedMotion: false, view: null, path: storyPath(algorithm) });
   await painted(page);
   const [time] = await timeFrames(page, context, 1);
   await context.close();
@@ -106,10 +105,7 @@ async function lateTimes(site, algorithm, hasCrash) {
   await orrery(page, "step", 500);
   if (hasCrash) await page.getByRole("button", { name: /^Crash/ }).first().click();
   await orrery(page, "step", LATE_EVENT - (await orrery(page, "event")));
-  await page.getByRole("slider", { name: "Speed" }).evaluate((slider) => {
-    slider.value = slider.max;
-    slider.dispatchEvent(new Event("input", { bubbles: true }));
-  });
+  await speedMenu(page).selectOption({ label: "Real time" });
   await page.getByRole("button", { name: "Play", exact: true }).click();
   const [frame] = await timeFrames(page, context, 1, 1);
 

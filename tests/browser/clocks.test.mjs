@@ -51,7 +51,7 @@ test("while presenting, three clicks say whether two events are concurrent, and 
 });
 
 test("two clicks make a clock fast and show it, and a reload keeps both", async (t) => {
-  const page = await visit(t, "/?algorithm=raft&page=playground");
+  const page = await visit(t, "/?algorithm=raft&page=playground&run=free");
   await clickMark(page, "process B");
   await page.getByRole("button", { name: "Make its clock fast" }).click();
   await orrery(page, "step", 10);
@@ -71,7 +71,7 @@ test("two clicks make a clock fast and show it, and a reload keeps both", async 
 });
 
 test("a playground that has only its clocks changed keeps them after a reload", async (t) => {
-  const page = await visit(t, "/?algorithm=paxos&page=playground");
+  const page = await visit(t, "/?algorithm=paxos&page=playground&run=free");
   await clock(page, "Vector").click();
   await reload(page);
   assert.equal(await clock(page, "Vector").getAttribute("aria-pressed"), "true");

@@ -108,7 +108,7 @@ test("the drawer is beside or under the picture, and a notice covers neither it,
     await page.setViewportSize({ width: 1366, height });
     await press(page, "x");
     const box = await page.locator(".notice").boundingBox();
-    for (const selector of ["#drawer", ".foot-time", ".ask h1"]) {
+    for (const selector of ["#drawer", ".bar-playback", ".ask h1"]) {
       const { x, y, width, height } = await page.locator(selector).boundingBox();
       const isApart = box.x >= x + width || box.x + box.width <= x || box.y >= y + height || box.y + box.height <= y;
       assert.ok(isApart, `the notice covers ${selector}`);

@@ -166,5 +166,5 @@ test("on a phone, tools come before challenges, and no buttons cover answers or 
   await page.locator(".answer").first().waitFor();
   await page.locator(".answers").evaluate((answers) => answers.scrollIntoView());
   const answer = await box(".answer");
-  assert.ok(answer.y + answer.height <= (await box(".room-foot")).y);
+  assert.ok(answer.y + answer.height <= (await box(".bar")).y);
 });

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { open, openTool, orrery, painted, press, reload, start } from "./harness.mjs";
-import { clickButton, playgroundPath } from "./live.mjs";
+import { clickButton, playgroundPath, speedMenu, splitNetwork } from "./live.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -34,29 +34,31 @@ async function paintedAfter(/** @type {Page} */ page, /** @type {number} */ step
   return texts.jsonValue();
 }
 
-/** The chips and hints that are cut off or that leave their row. */
+/** The chips that are cut off or that leave their row. */
 const cutOff = (/** @type {Page} */ page) =>
-  page.locator(".fault-chips").evaluate((row) => {
+  page.locator(".fault-chips").evaluateAll(([row]) => {
+    if (!row) return [];
     const isCut = (/** @type {Element} */ text) => text.scrollWidth > text.clientWidth || text.getBoundingClientRect().right > row.getBoundingClientRect().right + 1;
-    return [...row.querySelectorAll("span, p, summary")].filter((text) => text.checkVisibility() && isCut(text)).map((text) => text.textContent);
+    return [...row.querySelectorAll("span, u, summary")].filter((text) => text.checkVisibility() && isCut(text)).map((text) => text.textContent);
   });
 
 test("six presented Raft servers show their values and whole chips, and the run can be shared", async () => {
   const { page, context, faults } = await openPaused("raft", 1280, 720);
   await clickButton(page, "Present");
-  assert.deepEqual(await cutOff(page), []);
-  await clickButton(page, "Increase processes");
+  for (const name of [/^Settings$/, "Increase Processes", "Close the tools"]) await clickButton(page, name);
   await skip(page, 30);
   await clickButton(page, "Write x=1");
   assert.ok((await paintedAfter(page, 40)).filter((text) => text === "x=1").length >= 12, "each log is in the table and beside its disc");
   await orrery(page, "act", { fault: { slow: { process: 5, percent: 300 } } });
   await orrery(page, "act", { fault: { pause: { process: 4 } } });
-  await clickButton(page, "Partition");
+  await splitNetwork(page);
   await clickButton(page, /^Crash/);
   assert.deepEqual(await cutOff(page), []);
   await page.locator(".fault-chips summary", { hasText: /^\+\d$/ }).click();
   await clickButton(page, /^F slow/);
-  await clickButton(page, /^Share$/);
+  await press(page, "/");
+  await page.keyboard.type("share");
+  await page.getByRole("dialog").getByText(/^Share/).first().click();
   assert.ok(await page.getByRole("dialog").getByRole("button", { name: /^Copy/ }).first().isVisible());
   await press(page, "Escape");
   assert.deepEqual([await page.getByRole("dialog").count(), await page.locator(".is-presenting").count()], [0, 1]);
@@ -69,7 +71,7 @@ test("on a phone, Raft's log keeps its values after a later move", async () => {
   await skip(page, 20);
   await clickButton(page, "Write x=1");
   await skip(page, 24);
-  await clickButton(page, "Partition");
+  await splitNetwork(page);
   assert.ok((await paintedAfter(page, 2)).filter((text) => text === "x=1").length >= 5);
   assert.deepEqual(await cutOff(page), []);
   await context.close();
@@ -80,9 +82,9 @@ test("presented RGA replicas that hold operations back still show the IDs of the
   await clickButton(page, /^Table$/);
   await clickButton(page, "Present");
   await skip(page, 40);
-  await clickButton(page, "Partition");
+  await splitNetwork(page);
   await skip(page, 20);
-  await clickButton(page, /^Heal$/);
+  await clickButton(page, /Heal it/);
   assert.ok((await paintedAfter(page, 100)).filter((text) => /^\d+[A-F]$/.test(text)).length >= 6);
   await context.close();
 });
@@ -134,20 +136,17 @@ test("a frame on the scrubber marks the part of the run that the Timeline shows"
   await context.close();
 });
 
-test("the speeds of a playground and of scenarios are remembered", async () => {
+test("the speed is remembered, and so is one that an earlier release stored for a playground", async () => {
   const { page, context } = await openPaused("raft");
-  const slider = page.getByRole("slider", { name: "Speed" });
-  const afterReload = async (/** @type {string} */ position) => {
-    await slider.fill(position);
+  const afterReload = async () => {
     await reload(page);
-    await openTool(page, "Steps");
-    return slider.getAttribute("aria-valuetext");
+    await clickButton(page, "Forward one step");
+    return speedMenu(page).locator("option:checked").textContent();
   };
-  await clickButton(page, "Partition");
-  assert.equal(await afterReload("9"), "Real time");
-  await orrery(page, "load", { algorithm: "raft", scenario: "cold-start" });
-  await openTool(page, "Steps");
-  assert.equal(await afterReload("3"), "2× speed");
+  await page.evaluate(() => localStorage.setItem("orrery.speed.raft", "5000"));
+  assert.equal(await afterReload(), "½×");
+  await speedMenu(page).selectOption({ label: "2×" });
+  assert.equal(await afterReload(), "2×");
   await context.close();
 });
 

@@ -1,8 +1,9 @@
-// Thumbnails: the gallery with its filter, the home page's cards, the Scenarios tabs, and the samples under Practice.
+// Thumbnails: the gallery with its filter, the home page's cards, the lists of stories, and the samples under Practice.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { backTo, onDisk, open, overflow, start, until } from "./harness.mjs";
+import { chooseStory } from "./live.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -129,6 +130,7 @@ test("the single file has the gallery's filter and the scenarios' timelines", as
   await page.getByRole("searchbox").fill("chandy-lamp");
   assert.deepEqual(await names(page), ["Chandy–Lamport snapshots"]);
   await page.locator(".tiles a:visible").click();
-  await page.getByRole("link", { name: "Scenarios", exact: true }).click();
+  await page.getByRole("link", { name: "Playground", exact: true }).click();
+  await chooseStory(page, /^Browse all stories/);
   await page.locator(".scenario-lists svg.thumbnail").first().waitFor();
 });

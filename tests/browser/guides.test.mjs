@@ -221,7 +221,7 @@ test("on a phone, a guide's menu changes the theme and closes, and its tabs fit 
 test("a guide is its algorithm's hub, with tabs, an experiment, and a first scenario, lesson, and challenge", async (t) => {
   const page = await visit(t, "/guides/raft/", { height: 657 });
   const [tabs, card] = [page.getByRole("navigation", { name: "Raft" }), page.locator(".card")];
-  assert.deepEqual(await tabs.getByRole("link").allTextContents(), ["Guide", "Playground", "Scenarios", "Practice", "Code", "Consensus"]);
+  assert.deepEqual(await tabs.getByRole("link").allTextContents(), ["Guide", "Playground", "Practice", "Code", "Consensus"]);
   assert.equal(await tabs.locator("[aria-current=page]").textContent(), "Guide");
   const opening = await page.locator("#opening").getByRole("img", { name: /^The end of the run\. B, the new leader/ }).boundingBox();
   assert.ok(opening.y + opening.height <= 657, "the first experiment is on the first screen");

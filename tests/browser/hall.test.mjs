@@ -17,11 +17,10 @@ test("the button, Shift F5 and the search start a presentation; the buttons of t
   await painted(page);
   assert.equal(await presenting(page), 1);
   assert.equal(await theme(page), "projector");
-  assert.equal(await page.locator("#drawer, .top:visible, .watch-foot:visible").count(), 0, "a room sees the picture alone");
+  assert.equal(await page.locator("#drawer, .top:visible").count(), 0, "a room sees only the run and its bar");
   const size = await page.locator(".ask h1").evaluate((caption) => parseFloat(getComputedStyle(caption).fontSize));
   assert.ok(size >= 32, `${size} px`);
   const event = await orrery(page, "event");
-  await page.locator(".band-doors").hover();
   await page.getByRole("button", { name: "Forward (Page Down)" }).click();
   const next = await orrery(page, "event");
   assert.ok(next > event);
@@ -36,7 +35,6 @@ test("the button, Shift F5 and the search start a presentation; the buttons of t
     await press(page, key);
     assert.equal(await page.locator(".curtain").count(), curtains, key);
   }
-  await page.locator(".band-doors").hover();
   await page.getByRole("button", { name: /Stop presenting/ }).click();
   await painted(page);
   assert.equal(await presenting(page), 0);
@@ -145,8 +143,8 @@ const shows = async (page, view) => (await orrery(page, "marks", { view })).leng
 
 test("in a frame: the pictures and one row, nothing cut off", async () => {
   const { page, context, faults } = await open(site, { ...frame, path: "/?embed=1" });
-  assert.equal(await page.locator(".top:visible, #drawer, .watch-foot").count(), 0);
-  const [picture, row] = await Promise.all([".picture", ".row"].map((part) => page.locator(part).boundingBox()));
+  assert.equal(await page.locator(".top:visible, #drawer, .bar-moves").count(), 0);
+  const [picture, row] = await Promise.all([".picture", ".bar"].map((part) => page.locator(part).boundingBox()));
   assert.ok(picture.height > 280 && picture.y + picture.height <= row.y + 0.5, JSON.stringify(picture));
   for (const view of ["arena", "space-time"]) assert.ok(await shows(page, view), view);
   assert.ok(row.y + row.height <= 360.5 && row.height >= 44);
@@ -155,10 +153,10 @@ test("in a frame: the pictures and one row, nothing cut off", async () => {
   await page.getByRole("button", { name: "Forward one step" }).click();
   await press(page, "ArrowRight");
   assert.equal(await orrery(page, "event"), event + 2);
-  assert.match(await page.locator(".row .count").textContent(), new RegExp(`^${event + 2} of `));
+  assert.match(await page.locator(".bar .count").textContent(), new RegExp(`^${event + 2} of `));
   await press(page, "?");
   assert.equal(await page.getByRole("dialog").count(), 0, "no panel fits into a frame");
-  await page.getByRole("button", { name: "Play" }).click();
+  await page.getByRole("button", { name: "Play", exact: true }).click();
   await page.getByRole("button", { name: "Pause" }).click();
   const full = page.getByRole("link", { name: "Open in Orrery" });
   await page.waitForFunction((link) => link.hash === new URL(orrery.link(), location.href).hash, await full.elementHandle());

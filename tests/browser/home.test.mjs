@@ -27,15 +27,15 @@ test("the cluster crashes its own leader, obeys the visitor, and goes on in the 
   assert.equal(new URL(page.url()).hash, "");
 
   await page.getByRole("link", { name: "Open in the playground" }).click();
-  await page.locator(".play-foot").waitFor();
+  await page.locator(".is-playground .bar").waitFor();
   assert.equal((await chips(page)).length, 2, "the crash and the partition are still there");
   for (const name of ["Code", "Playground"]) await page.getByRole("link", { name, exact: true }).click();
-  await page.locator(".play-foot").waitFor();
+  await page.locator(".is-playground .bar").waitFor();
   assert.equal((await chips(page)).length, 2, "the tab returns to the same playground");
   await page.evaluate(() => history.go(-3));
   await cluster(page).waitFor();
   await page.goForward();
-  await page.locator(".play-foot").waitFor();
+  await page.locator(".is-playground .bar").waitFor();
   await page.getByRole("link", { name: "Orrery", exact: true }).click();
   await cluster(page).waitFor();
   assert.equal(new URL(page.url()).hash, "");
@@ -105,7 +105,7 @@ test("the home page prints itself, and never covers a question that a teacher is
   assert.ok(await cluster(page).isVisible());
   await page.emulateMedia({ media: "screen" });
   await page.getByRole("link", { name: "Open in the playground" }).click();
-  await page.locator(".play-foot").waitFor();
+  await page.locator(".is-playground .bar").waitFor();
   await goTo(page, "Teach");
   await clickButton(page, /^Write a question/);
   await page.getByRole("dialog").waitFor();

@@ -1,4 +1,4 @@
-// An algorithm's tabs, its Scenarios and Code pages, and the released links that lead to them.
+// An algorithm's tabs, its list of stories, its Code page, and the released links that lead to them.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -24,7 +24,7 @@ async function visit(t, path, options = {}) {
 
 test("the tabs lead through an algorithm's pages and runs, and Back retraces them", async (t) => {
   const page = await visit(t, "/?algorithm=raft&page=scenarios", { height: 657 });
-  assert.deepEqual(await tabs(page).getByRole("link").allTextContents(), ["Guide", "Playground", "Scenarios", "Practice", "Code"]);
+  assert.deepEqual(await tabs(page).getByRole("link").allTextContents(), ["Guide", "Playground", "Practice", "Code"]);
   assert.equal(await page.title(), "Scenarios: Raft · Orrery");
   await page.getByRole("link", { name: "The first election" }).click();
   const picture = await page.locator(".picture").boundingBox();
@@ -34,7 +34,7 @@ test("the tabs lead through an algorithm's pages and runs, and Back retraces the
     await choose(page, name);
     await isAt(page, name);
   }
-  for (const name of ["Practice", "Playground", "Scenarios"]) {
+  for (const name of ["Practice", "Playground", "Playground"]) {
     await page.goBack();
     await isAt(page, name);
   }
@@ -66,7 +66,7 @@ test("questions, lessons, challenges, presentations, and frames have no tabs", a
   await page.getByRole("region", { name: "Challenges" }).getByRole("link").first().click();
   await hasNone();
   await orrery(page, "load", { algorithm: "raft", scenario: "cold-start" });
-  await isAt(page, "Scenarios");
+  await isAt(page, "Playground");
   await press(page, "Shift+P");
   await hasNone();
   await press(page, "Shift+P");
@@ -81,7 +81,7 @@ test("on a dark phone, a run's tabs are a menu, and the pages fit", async (t) =>
   const page = await visit(t, "/?algorithm=raft", { width: 390, height: 844, theme: "dark" });
   assert.equal(await tabs(page).count(), 0);
   await page.locator("summary", { hasText: "Raft" }).press("Enter");
-  for (const name of ["Scenarios", "Code"]) {
+  for (const name of ["Code", "Playground"]) {
     await choose(page, name);
     await painted(page);
     assert.equal(await overflow(page), 0, name);

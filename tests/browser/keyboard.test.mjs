@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { notice, open, orrery, painted, press, ready, sentences, start, where } from "./harness.mjs";
+import { speedMenu } from "./live.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -10,12 +11,12 @@ after(() => site?.close());
 
 test("as time passes, a run plays at its speed until it is paused, and a notice goes away unless it is a refusal", async () => {
   const { page, context, faults } = await open(site, { hasOwnContext: true, prepare: (page) => page.clock.install() });
-  const speed = page.getByRole("slider", { name: "Speed" });
+  const speed = speedMenu(page);
   const usual = await speed.inputValue();
-  await press(page, "+", "+", "+");
-  assert.equal(Number(await speed.inputValue()), Number(usual) + 3);
-  await press(page, "-");
+  await press(page, "+", "+");
   assert.equal(Number(await speed.inputValue()), Number(usual) + 2);
+  await press(page, "-");
+  assert.equal(Number(await speed.inputValue()), Number(usual) + 1);
   await press(page, "=");
   await press(page, "Home", "Space");
   await page.getByRole("button", { name: /^Pause/ }).waitFor();

@@ -33,17 +33,15 @@ export function installManualClock() {
   };
 }
 
-export const playgroundPath = (algorithm) => `/?algorithm=${algorithm}&page=playground`;
+export const storyPath = (algorithm) => `/?algorithm=${algorithm}&page=playground`;
 
-/**
- * Opens a playground as on a first visit. It is running, but time passes only in `elapse`. Unless you pass `countsDown`,
- * a key press keeps the first experiment from starting by itself.
- */
-export async function openPlayground(site, algorithm, { countsDown = false, ...options } = {}) {
+/** The address of a playground's free run. */
+export const playgroundPath = (algorithm) => `${storyPath(algorithm)}&run=free`;
+
+/** Opens a playground's free run, or the page at `path`. It is running, but time passes only in `elapse`. */
+export function openPlayground(site, algorithm, options = {}) {
   const prepare = (page) => page.addInitScript(installManualClock);
-  const opened = await open(site, { width: 1366, height: 657, reducedMotion: false, view: null, path: playgroundPath(algorithm), prepare, ...options });
-  if (!countsDown) await opened.page.keyboard.press("Shift");
-  return opened;
+  return open(site, { width: 1366, height: 657, reducedMotion: false, view: null, path: playgroundPath(algorithm), prepare, ...options });
 }
 
 /** Lets this many seconds pass on the page's clock. */
@@ -53,7 +51,7 @@ export const headline = (page) => page.locator(".ask h1").textContent();
 
 export const isRunning = (page) => page.getByRole("button", { name: "Pause", exact: true }).isVisible();
 
-export const chips = (page) => page.locator(".fault-chips button").allTextContents();
+export const chips = (page) => page.locator(".fault-chips button > span").allTextContents();
 
 /** The state table as a screen reader gets it: for each process, its cells by the first word of their heading. */
 export function stateTable(page) {
@@ -77,6 +75,24 @@ export async function clickAt(page, { x, y }) {
 
 export async function clickButton(page, name) {
   await page.getByRole("button", { name }).first().click();
+  await painted(page);
+}
+
+/** Splits the network as the bar proposes. */
+export async function splitNetwork(page) {
+  await clickButton(page, "Split…");
+  await clickButton(page, /^Split .* from /);
+}
+
+export const speedMenu = (page) => page.getByRole("combobox", { name: "Speed" });
+
+/** The buttons of a story's track. */
+export const keySteps = (page) => page.getByRole("list", { name: "Key steps" }).getByRole("button");
+
+/** Opens the list of stories, and chooses one of its entries. */
+export async function chooseStory(page, name) {
+  await page.locator(".bar-stories summary").click();
+  await page.getByRole("list", { name: "Stories" }).getByRole("button", { name }).first().click();
   await painted(page);
 }
 

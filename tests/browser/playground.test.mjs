@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { addressed, axe, goTo, open, openTool, orrery, overflow, painted, press, ready, start, where } from "./harness.mjs";
-import { centerOf, chips, chooseAt, clickAt, clickButton, elapse, headline, isRunning, openPlayground, playgroundPath, stateTable } from "./live.mjs";
+import { centerOf, chips, chooseAt, chooseStory, clickAt, clickButton, elapse, headline, isRunning, keySteps, openPlayground, playgroundPath, speedMenu, splitNetwork, stateTable, storyPath } from "./live.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -38,7 +38,7 @@ async function present(algorithm, improvise) {
 
 test("a message's name has the same extra color in the headline as on the canvas", async () => {
   const { page, context, faults } = await openPlayground(site, "cache-aside");
-  await clickButton(page, /^Try this/);
+  await clickButton(page, /^Play a story/);
   await untilHeadline(page, /because the DELETE has invalidated/);
   await elapse(page, 0.5);
   const color = await page.locator("h1 .colored.teal").evaluate((word) => getComputedStyle(word).color);
@@ -54,14 +54,12 @@ test("a message's name has the same extra color in the headline as on the canvas
   await context.close();
 });
 
-test("the first experiment plays by itself and ends on its outcome, and the button and the menu lead to the others", async () => {
-  const { page, context, faults } = await openPlayground(site, "two-phase-locking", { countsDown: true });
+test("the first story plays by itself and pauses at its ending, and the button and the list lead to the others", async () => {
+  const { page, context, faults } = await openPlayground(site, "two-phase-locking", { path: storyPath("two-phase-locking") });
   const title = () => page.locator(".title-line").textContent();
-  const question = await headline(page);
-  await elapse(page, 2);
-  assert.ok((await page.locator(".play-try progress").evaluate((bar) => bar.value)) >= 40);
-  await elapse(page, 2.5);
-  assert.deepEqual([await title(), await headline(page)], ["Experiment 1 of 3", question]);
+  const question = await title();
+  assert.match(question, /\?$/);
+  assert.equal(await page.locator(".stop-label").last().textContent(), "", "a later step has no label yet");
   await untilHeadline(page, /^Client 2 receives a DIE/);
   assert.equal(await page.locator("h1 .is-told").textContent(), "Client 2");
   assert.match(await page.locator("#state-picture").textContent(), /shared/);
@@ -71,51 +69,55 @@ test("the first experiment plays by itself and ends on its outcome, and the butt
   await untilHeadline(page, /^The result is x = 2 and y = 1/);
   assert.match(await page.locator("[role=status][aria-live]").first().textContent(), /^The result is x = 2 and y = 1/);
 
-  await clickButton(page, /^Try this next Let both wait/);
-  assert.equal(await title(), "Experiment 2 of 3");
+  const ending = await orrery(page, "event");
+  await elapse(page, 3);
+  assert.deepEqual([await isRunning(page), await orrery(page, "event"), await title()], [false, ending, question]);
+  assert.equal(await keySteps(page).last().getAttribute("aria-current"), "step");
+
+  await clickButton(page, /^Next story Let both wait/);
+  assert.equal((await orrery(page, "scenario")).plan.variants.length, 1);
   await clickButton(page, /^Table$/);
   assert.equal(await page.locator("#state-picture").count(), 0);
-  await page.getByLabel("More experiments and requests").press("Enter");
-  await page.getByRole("button", { name: /^Release locks early/ }).press("Enter");
+  const second = await title();
+  await page.locator(".bar-stories summary").press("Enter");
+  await page.getByRole("list", { name: "Stories" }).getByRole("button", { name: /^Release locks early/ }).press("Enter");
   await painted(page);
-  assert.equal(await title(), "Experiment 3 of 3");
-  await page.getByLabel("More experiments and requests").click();
-  await clickButton(page, "Leave the experiment");
-  assert.deepEqual([await title(), await headline(page)], ["Playground", question]);
+  assert.equal(new Set([question, second, await title()]).size, 3);
+  await chooseStory(page, /^Free run/);
+  assert.match(await title(), /^Free run with \d processes/);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
 
-test("no experiment starts by itself in an embedded page", async () => {
-  const { page, context, faults } = await openPlayground(site, "raft", { countsDown: true, path: `${playgroundPath("raft")}&embed=1` });
+test("no story starts by itself in an embedded page", async () => {
+  const { page, context, faults } = await openPlayground(site, "raft", { path: `${storyPath("raft")}&embed=1` });
   await elapse(page, 5);
   assert.equal((await orrery(page, "scenario")).plan.script?.length ?? 0, 0);
-  assert.equal(await page.locator(".play-try progress").count(), 0);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
 
-test("the status names the assumption that a move breaks, until the presenter slides back before it", () =>
+test("a chip names the assumption that a move breaks, until the presenter slides back before it", () =>
   present("crdt-rga", async (page) => {
-    const status = () => page.locator(".play-status").textContent();
+    const status = async () => (await chips(page)).filter((chip) => chip.startsWith("Assumption"));
     await untilHeadline(page, /INSERT of “.”, so its text is now “/);
-    await clickButton(page, "Partition");
-    await clickButton(page, "Heal");
-    assert.equal(await status(), "Assumption “reliable links” doesn’t hold");
+    await splitNetwork(page);
+    await clickButton(page, /Heal it/);
+    assert.deepEqual(await status(), ["Assumption “reliable links” doesn’t hold"]);
     await page.getByRole("slider", { name: "Time" }).fill("0");
     await painted(page);
-    assert.equal(await status(), "No violations");
+    assert.deepEqual(await status(), []);
     await clickButton(page, "Back to live");
   }));
 
-test("the policy is shown and can be changed beside the headline while the charts are open", async () => {
+test("Settings shows a load balancer's policy, and changes it", async () => {
   const { page, context, faults } = await openPlayground(site, "load-balancing");
-  await openTool(page, "Charts");
+  await clickButton(page, /^Settings$/);
   const policy = page.getByRole("combobox", { name: "Initial policy" });
   assert.match(await policy.locator("option:checked").textContent(), /Two.choices/);
-  await page.locator(".play-settings select").selectOption({ label: "Random" });
-  await openTool(page, "Settings");
-  assert.equal(await policy.locator("option:checked").textContent(), "Random");
+  const before = await orrery(page, "scenario");
+  await policy.selectOption({ label: "Random" });
+  assert.notDeepEqual((await orrery(page, "scenario")).plan.parameters, before.plan.parameters);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -140,7 +142,8 @@ test("the class kills Raft's leader, wipes a disk, forces a timeout, adds a serv
     await clickButton(page, "Undo");
     assert.match((await stateTable(page))[second].Role, /^follower/);
 
-    await clickButton(page, "Increase processes");
+    await clickButton(page, /^Settings$/);
+    await clickButton(page, "Increase Processes");
     assert.deepEqual(Object.keys(await stateTable(page)), [..."ABCDEF"]);
     assert.deepEqual(await chips(page), [`${leader} crashed`]);
     assert.match(await page.locator(".notice").textContent(), /replay/);
@@ -149,7 +152,7 @@ test("the class kills Raft's leader, wipes a disk, forces a timeout, adds a serv
 test("the class partitions Raft, writes to the old leader, heals the network, and slows a link", () =>
   present("raft", async (page) => {
     const old = await runUntil(page, () => leaderOf(page));
-    await clickButton(page, "Partition");
+    await splitNetwork(page);
     assert.match(await headline(page), new RegExp(`separating (\\w and )?${old}( and \\w)? from \\w, \\w, and \\w`));
     await runUntil(page, async () => (await withRole(page, /^leader/)).some((leader) => leader !== old));
 
@@ -159,7 +162,7 @@ test("the class partitions Raft, writes to the old leader, heals the network, an
     await clickButton(page, "Write x=2");
     await untilHeadline(page, /commit.* x=2|x=2 .*commit/);
 
-    await clickButton(page, /^Heal$/);
+    await clickButton(page, /Heal it/);
     assert.deepEqual(await chips(page), []);
     await untilHeadline(page, /x=1 is overwritten/);
     assert.doesNotMatch((await stateTable(page))[old].log.split(", was")[0], /x=1/);
@@ -175,8 +178,9 @@ test("the class partitions Raft, writes to the old leader, heals the network, an
 
 test("the class changes Dynamo's read quorum", () =>
   present("dynamo-quorum", async (page) => {
+    await clickButton(page, /^Settings$/);
     await clickButton(page, "Decrease Read quorum");
-    assert.ok(await page.getByText("R = 1").isVisible());
+    assert.match(await page.locator(".title-line").textContent(), /R = 1/);
   }));
 
 test("a request waits for PBFT's busy clients, and then goes out by itself", () =>
@@ -210,8 +214,8 @@ test("a guide, search, and the tabs lead to a playground, and so does your own p
   await opens("SWIM");
   await goTo(page, "Create", "Open the editor");
   await page.getByRole("button", { name: "Start with Greeting" }).click();
-  await page.locator(".what-if summary").click();
-  await clickButton(page, "Continue in the playground");
+  for (const name of [/^Settings$/, "Continue as a free run", "Close the tools"]) await clickButton(page, name);
+  await page.getByRole("slider", { name: "Time" }).waitFor();
   await clickButton(page, /^Crash/);
   assert.match((await chips(page)).join(), /crashed/);
   assert.ok(await page.locator("#program").isVisible());
@@ -224,51 +228,48 @@ test("a presented scenario has a chip that heals it, and Undo", async () => {
   await clickButton(page, "Present");
   await press(page, "PageDown", "PageDown");
   await chooseAt(page, "B", /^Isolate B/);
-  await press(page, ...Array(8).fill("PageDown"));
+  await press(page, "PageDown", "PageDown");
   await clickButton(page, /^Partition\. Heal it/);
-  assert.deepEqual(await chips(page), ["Undo"]);
+  assert.deepEqual(await chips(page), []);
   await clickButton(page, "Undo");
-  assert.deepEqual(await chips(page), ["Partition", "Undo"]);
+  assert.deepEqual(await chips(page), ["Partition"]);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
 
 test("without a rule, a stale read pauses the run and is explained", async () => {
   const { page, context, faults } = await openPlayground(site, "raft");
-  await page.getByText("Rules", { exact: true }).click();
-  await page.getByTitle(/serves a read only/).getByRole("checkbox").uncheck();
-  await press(page, "Escape", "+", "+");
+  await clickButton(page, /^Settings$/);
+  await page.getByText("More rules and options").click();
+  await page.getByTitle(/serves a read only/).getByRole("switch").uncheck();
+  await clickButton(page, "Close the tools");
+  await press(page, "+");
   const old = await runUntil(page, () => leaderOf(page));
   await elapse(page, 1);
-  await clickButton(page, "Partition");
+  await splitNetwork(page);
   await runUntil(page, async () => (await withRole(page, /^leader/)).some((leader) => leader !== old));
   await clickButton(page, "Write x=1");
   await untilHeadline(page, /commit.* x=1|x=1 .*commit/);
   await chooseAt(page, old, /^Read/);
   assert.equal(await isRunning(page), false);
-  assert.match(await page.locator(".play-status").textContent(), /^Violates “/);
-  await clickButton(page, /^Show why$/);
+  assert.match((await chips(page))[0], /^Violates “/);
+  await clickButton(page, /^Violates “.*Show why$/);
   const why = page.getByRole("region", { name: "Check", exact: true }).getByRole("region", { name: "Property" });
   assert.ok((await why.getByRole("listitem").count()) >= 2);
   assert.equal(await page.getByRole("button", { name: "Timeline" }).getAttribute("aria-pressed"), "true");
   assert.deepEqual(await axe(page), []);
   await clickButton(page, "Replay with the rule");
-  assert.equal(await page.locator(".play-status").textContent(), "No violations");
+  assert.doesNotMatch((await chips(page)).join(), /Violates/);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
 
-test("you can drag a partition, scrub back, fork, and share a link that replays exactly", async () => {
+test("you can split the network, scrub back, fork, and share a link that replays exactly", async () => {
   const { page, context, faults } = await openPlayground(site, "raft");
   await runUntil(page, () => leaderOf(page));
-  assert.match(page.url(), /page=playground$/, "an untouched playground keeps its address");
-  const [a, c] = [await centerOf(page, 0), await centerOf(page, 2)];
-  await page.mouse.move((a.x + c.x) / 2, c.y - 20);
-  await page.mouse.down();
-  await page.mouse.move((a.x + c.x) / 2, a.y + 60, { steps: 4 });
-  await page.mouse.up();
-  await painted(page);
-  assert.match(await headline(page), /A and B/);
+  assert.match(page.url(), /run=free$/, "an untouched playground keeps its address");
+  await splitNetwork(page);
+  assert.match(await headline(page), /^The network splits/);
   assert.deepEqual(await chips(page), ["Partition"]);
   await elapse(page, 3);
 
@@ -287,23 +288,23 @@ test("you can drag a partition, scrub back, fork, and share a link that replays 
   await friend.goto(page.url());
   await ready(friend);
   assert.deepEqual([await where(friend), await chips(friend)], [await where(page), await chips(page)]);
-  assert.ok(await friend.getByRole("slider", { name: "Speed" }).isVisible());
+  assert.ok(await friend.getByRole("slider", { name: "Time" }).isVisible());
   assert.deepEqual(await faults(), []);
   await context.close();
 });
 
 test("the keyboard reaches the buttons, the speed, and a link, and a paused playground asks for no frames", async () => {
   const { page, context, faults } = await openPlayground(site, "raft");
-  const speed = () => page.getByRole("slider", { name: "Speed" }).getAttribute("aria-valuetext");
+  const speed = () => speedMenu(page).inputValue();
   const usual = await speed();
   await press(page, "+");
   assert.notEqual(await speed(), usual);
   const leader = await runUntil(page, () => leaderOf(page));
   await press(page, "w");
   assert.match(await page.locator("[role=status][aria-live]").first().textContent(), /x=1/);
-  await press(page, "i", "x");
-  assert.deepEqual(await chips(page), ["Partition", `${leader} crashed`]);
-  await press(page, "i", "x");
+  await press(page, "x");
+  assert.deepEqual(await chips(page), [`${leader} crashed`]);
+  await press(page, "r");
   for (const control of [page.locator("#mark-process-0"), page.getByRole("button", { name: "Link A–C" }), page.getByRole("button", { name: /^Cut the link/ })]) {
     await control.focus();
     await press(page, "Enter");
@@ -355,7 +356,7 @@ test("an overload algorithm opens with charts, which follow the run and show a c
   assert.notEqual(await description(), early);
   assert.match(await description(), /crash/i);
   const isCut = (button) => button.scrollWidth > button.clientWidth;
-  assert.equal(await page.getByRole("button", { name: /^Restart/ }).last().evaluate(isCut), false);
+  assert.equal(await page.getByRole("button", { name: /^Crash/ }).last().evaluate(isCut), false);
   await clickButton(page, "Undo");
   assert.doesNotMatch(await description(), /crash/i);
 
@@ -388,11 +389,12 @@ test("on a phone with reduced motion, it waits to be started, and everything has
   assert.equal(await orrery(page, "event"), 0);
   await clickButton(page, /^Play$/);
   await runUntil(page, () => leaderOf(page));
-  await page.getByLabel("More experiments and requests").click();
+  await page.getByLabel("More requests").click();
   await page.getByLabel("Automatic requests", { exact: true }).check();
   await press(page, "Escape");
   await runUntil(page, async () => /x=2/.test((await stateTable(page)).A.log));
-  await clickButton(page, /^Try this/);
+  await chooseStory(page, /^Crash the leader/);
+  await clickButton(page, /^Play$/);
   await untilHeadline(page, /which survived because a majority had it/);
   assert.equal(await overflow(page), 0);
   assert.deepEqual(await faults(), []);
@@ -401,7 +403,7 @@ test("on a phone with reduced motion, it waits to be started, and everything has
 
 test("a request takes your own text by keyboard, and says what it can't type", async () => {
   const { page, context, faults } = await openPlayground(site, "crdt-rga");
-  await page.getByLabel("More experiments and requests").press("Enter");
+  await page.getByLabel("More requests").press("Enter");
   await page.getByRole("listitem").filter({ hasText: /^Type/ }).first().getByRole("button", { name: "Edit…" }).press("Enter");
   const menu = page.getByRole("dialog");
   await menu.getByRole("group", { name: /^Type/ }).locator(".field:focus").waitFor();
@@ -411,7 +413,7 @@ test("a request takes your own text by keyboard, and says what it can't type", a
   await page.getByRole("alert").filter({ hasText: "You can’t type “€” here" }).waitFor();
   assert.deepEqual(await axe(page), []);
   await press(page, "Backspace", "Enter");
-  await page.getByLabel("More experiments and requests").and(page.locator(":focus")).waitFor();
+  await page.getByLabel("More requests").and(page.locator(":focus")).waitFor();
   await clickButton(page, "Table");
   await runUntil(page, async () => (await rowsWith(page, /w\W*i\W*x/)).length > 1);
   assert.deepEqual(await faults(), []);
@@ -420,12 +422,6 @@ test("a request takes your own text by keyboard, and says what it can't type", a
 
 test("a menu lies beside the network, and you can choose a request's value by name", async () => {
   const { page, context, faults } = await openPlayground(site, "crdt-or-set");
-  await clickAt(page, await centerOf(page, 2));
-  const { x, width } = await page.getByRole("dialog").boundingBox();
-  for (const process of [0, 1, 2]) {
-    assert.ok(Math.abs((await centerOf(page, process)).x - x - width / 2) > width / 2 + 20, "in a wide network, the menu lies between the discs");
-  }
-  await press(page, "Escape");
   await clickButton(page, /^Table$/);
   await clickAt(page, await centerOf(page, 0));
   const menuLeft = (await page.getByRole("dialog").boundingBox()).x;
@@ -444,10 +440,10 @@ test("the picture keeps its place and its size while the headline and the button
   await clickButton(page, "Present");
   const box = async () => Object.values(await page.locator(".sheet").boundingBox()).map(Math.round);
   const first = await box();
-  await clickButton(page, /^Try this/);
+  await clickButton(page, /^Play a story/);
   await runUntil(page, async () => {
     assert.deepEqual(await box(), first, await headline(page));
-    return page.getByRole("button", { name: "Show why" }).isVisible();
+    return !(await isRunning(page));
   });
   assert.deepEqual(await faults(), []);
   await context.close();

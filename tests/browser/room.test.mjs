@@ -30,7 +30,7 @@ const small = (page, least) =>
     while (walker.nextNode()) {
       const element = walker.currentNode.parentElement;
       const { fontSize, visibility } = getComputedStyle(element);
-      const hidden = visibility !== "visible" || element.closest(".unseen, .tooltip, .band-doors") || element.getClientRects().length === 0;
+      const hidden = visibility !== "visible" || element.closest(".unseen, .tooltip, .bar, .fault-chips") || element.getClientRects().length === 0;
       if (!hidden && walker.currentNode.data.trim() && parseFloat(fontSize) < least) found.push(`${walker.currentNode.data} ${fontSize}`);
     }
     return found;

@@ -34,7 +34,6 @@ async function isClearOfTable(page, element) {
 for (const [name, screen] of Object.entries(SCREENS)) {
   test(`on ${name}, the picture stays in place at every step, and nothing covers the table`, async () => {
     const { page, context, faults } = await watch("raft", "deposed-leader", 0, screen);
-    assert.ok(await isClearOfTable(page, page.getByRole("group", { name: "Introduction" })));
     const place = await picture(page);
     for (let step = 1; step <= shippedStory("consensus/raft", "deposed-leader").endsAt; step += 1) {
       await orrery(page, "seek", step);
@@ -107,11 +106,12 @@ test("a screen reader gets the state as a table and hears what changed, and the 
 
 test("the steppers change the parameters that a run is about, and the note follows", async () => {
   const { page, context, faults } = await watch("dynamo-quorum", "read-repair", 5);
-  const parameters = page.getByRole("group", { name: "Parameters" });
-  const note = await parameters.locator("p").textContent();
-  await parameters.getByRole("listitem").filter({ hasText: "R = 2" }).getByRole("button", { name: /^Decrease/ }).click();
-  await parameters.getByText("R = 1").waitFor();
-  assert.notEqual(await parameters.locator("p").textContent(), note);
+  await page.getByRole("button", { name: "Settings", exact: true }).click();
+  const note = page.locator("#drawer [role=status].consequence");
+  const before = await note.textContent();
+  await page.getByRole("button", { name: "Decrease Read quorum" }).click();
+  await page.locator(".title-line", { hasText: "R = 1" }).waitFor();
+  assert.notEqual(await note.textContent(), before);
   assert.equal(await orrery(page, "event"), 5);
   assert.deepEqual(await faults(), []);
   await context.close();

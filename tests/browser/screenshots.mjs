@@ -4,7 +4,7 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import UPNG from "upng-js";
 import { open, painted, start } from "./harness.mjs";
-import { clickButton, elapse, headline, openPlayground } from "./live.mjs";
+import { elapse, headline, openPlayground, storyPath } from "./live.mjs";
 
 const FOLDER = process.argv[2];
 const SIZES = [
@@ -39,8 +39,7 @@ const MAX_FRAMES = 400;
 /** Records the experiment as an animated PNG, which rests on the ending before it starts again. */
 async function filmExperiment(site) {
   const { algorithm, ending, width, height } = FILM;
-  const { page, context } = await openPlayground(site, algorithm, { width, height });
-  await clickButton(page, /^Try this/);
+  const { page, context } = await openPlayground(site, algorithm, { width, height, path: storyPath(algorithm) });
   await page.mouse.move(0, 0);
   const frames = [];
   while (!ending.test(await headline(page))) {

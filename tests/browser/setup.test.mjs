@@ -78,7 +78,7 @@ test("a rule that is switched off is named, and what it protects can break", asy
 });
 
 test("a running playground disturbs neither typing nor dragging, and a change keeps the focus", async () => {
-  const { page, context, faults } = await open(site, { path: "/?algorithm=raft&page=playground", view: null, reducedMotion: false });
+  const { page, context, faults } = await open(site, { path: "/?algorithm=raft&page=playground&run=free", view: null, reducedMotion: false });
   await press(page, "s");
   const runsOn = async () => page.waitForFunction((event) => orrery.event() > event + 1, await orrery(page, "event"));
   const parameters = async () => (await plan(page)).parameters ?? {};
@@ -105,7 +105,7 @@ test("a running playground disturbs neither typing nor dragging, and a change ke
   await context.close();
 });
 
-test("the Scenarios tab lists the chapters, and opens a scenario and a playground", async () => {
+test("the list of stories has the chapters, and opens a scenario and a playground", async () => {
   const { page, context, faults } = await open(site);
   await press(page, "g");
   const chapters = await page.$$eval("optgroup", (groups) => groups.map((group) => [...group.children].map(({ value }) => value)));

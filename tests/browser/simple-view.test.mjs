@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { open, orrery, painted, press, sentences, start } from "./harness.mjs";
+import { keySteps } from "./live.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -72,12 +73,12 @@ test("dragging and the timeline move through the run, and a click on the now lin
   assert.equal(await orrery(page, "event"), 5, "dragging the diagram to the right goes back in time");
   await drag(page, await nowLine(page), box.y + 8, -112);
   assert.equal(await orrery(page, "event"), 3, "the now line follows the pointer");
-  const stops = page.getByRole("list", { name: "Key events" }).getByRole("button");
-  assert.equal(await stops.last().getAttribute("aria-label"), "End");
+  const stops = keySteps(page);
+  assert.equal(await stops.last().getAttribute("aria-label"), "Key step 3");
   await stops.last().click();
   assert.ok((await orrery(page, "event")) > 5);
   assert.equal(await stops.last().getAttribute("aria-current"), "step");
-  await button(page, "Go to the start").click();
+  await button(page, "Replay").click();
   assert.equal(await orrery(page, "event"), 0);
 
   await orrery(page, "seek", 7);
@@ -124,44 +125,30 @@ test("a process takes a request with a typed value, and shows its own view", asy
   await context.close();
 });
 
-test("“What if…?” crashes a process, adds one, and disables a rule", async () => {
+test("the bar crashes a scenario's leader, and its menu closes when the focus leaves", async () => {
   const { page, context, faults } = await watch("raft", "cold-start", 7);
-  const menu = page.locator(".what-if");
-  const choose = async (name) => {
-    await menu.locator("summary").click();
-    await change(page, menu.getByRole("button", { name }).first());
-    assert.equal(await menu.getAttribute("open"), null, "the menu stays open");
-  };
+  const menu = page.locator(".bar-stories details");
   await menu.locator("summary").press("Enter");
   await press(page, "Escape");
   assert.equal(await menu.getAttribute("open"), null);
   await menu.locator("summary").press("Enter");
   await page.locator(".canvas-marks button").last().focus();
   assert.equal(await menu.getAttribute("open"), null, "the menu could cover the focus");
-  await choose("C crashes");
-  assert.match(await story(page), /^Crash C/m);
-  await choose("there is one more process");
-  assert.equal((await orrery(page, "scenario")).plan.processes, 6);
-  await choose(/^without the rule “/);
-  assert.equal((await orrery(page, "scenario")).plan.variants.length, 1);
-  assert.match(await page.locator(".title-line").textContent(), /without the rule “/);
+  await change(page, button(page, "Crash B"));
+  assert.match(await story(page), /^Crash B/m);
+  assert.equal(await page.locator(".story .is-move").count(), 1);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
 
-test("the speed button appears while the run plays, and goes through its speeds", async () => {
-  const { page, context, faults } = await watch("raft", "cold-start", 0, { hasOwnContext: true, prepare: (page) => page.clock.install({ time: 0 }) });
-  await page.clock.pauseAt(3_600_000);
-  const speed = page.getByRole("button", { name: /^Speed: / });
-  assert.equal(await speed.count(), 0);
-  await page.keyboard.press(" ");
-  const seen = [];
-  for (let clicks = 0; clicks < 5; clicks++) {
-    seen.push(await speed.textContent());
-    await speed.dispatchEvent("click");
-  }
-  assert.deepEqual(seen, ["1×", "2×", "4×", "½×", "1×"]);
-  await page.clock.resume();
+test("Step passes over heartbeats until you turn off Skip routine", async () => {
+  const { page, context, faults } = await watch("raft", "deposed-leader", 7);
+  await button(page, "Forward one step").click();
+  assert.ok((await orrery(page, "event")) > 8);
+  await orrery(page, "seek", 7);
+  await page.getByRole("checkbox", { name: "Skip routine" }).uncheck();
+  await button(page, "Forward one step").click();
+  assert.equal(await orrery(page, "event"), 8);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -170,7 +157,7 @@ test("after three runs of an algorithm, a summary leads to a lab", async () => {
   const { page, context, faults } = await watch("raft", "cold-start", 0);
   for (const scenario of ["cold-start", "split-vote", "deposed-leader"]) {
     await orrery(page, "load", { algorithm: "raft", scenario });
-    await page.locator(".story .mark > button").last().click();
+    await keySteps(page).last().click();
   }
   await button(page, "Summary").click();
   const summary = page.getByRole("region", { name: "Summary" });

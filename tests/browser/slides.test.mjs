@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { axe, goTo, open, overflow, painted, press, start } from "./harness.mjs";
+import { keySteps } from "./live.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -24,7 +25,7 @@ async function savePdf(page) {
 
 test("the key events are previewed and saved as one 16:9 page each, and the table stays in place", async () => {
   const { page, context, faults } = await open(site, { path: "/?algorithm=paxos", width: 1366, height: 657 });
-  const keyEvents = (await page.getByRole("list", { name: "Key events" }).getByRole("button").count()) - 1;
+  const keyEvents = await keySteps(page).count();
   await press(page, "Shift+Y");
   const opener = button(page, "Save the slides as a PDF");
   assert.ok((await opener.boundingBox()).y < 600, "the button is in view");
@@ -92,13 +93,13 @@ test("a lecture is built in its editor, saved as a PDF, and presented", async ()
   await button(page, "Present from slide 1").click();
   assert.deepEqual(await page.locator(".room-slide").getByRole("listitem").allTextContents(), ["Terms", "共识"]);
   assert.equal(await page.locator(".room-slide strong").textContent(), "Terms");
-  for (const [shown, title] of [[".play-foot", "Watch the leader"], [".sbs-stage", before[2]]]) {
+  for (const [shown, title] of [[".is-playground .bar", "Watch the leader"], [".sbs-stage", before[2]]]) {
     while (!(await page.locator(shown).isVisible())) await press(page, "PageDown");
     assert.equal(await page.locator(".room-title").innerText(), title);
     const bar = await page.locator(".room-foot progress").boundingBox();
     assert.equal(bar.y + bar.height, 657);
     assert.equal(await page.locator(".top:visible").count(), 0);
-    if (shown === ".play-foot") await page.locator(shown).getByRole("button", { name: "Pause" }).waitFor();
+    if (shown === ".is-playground .bar") await page.locator(shown).getByRole("button", { name: "Pause" }).waitFor();
   }
   while (!(await page.locator(".room-slide").isVisible())) await press(page, "PageDown");
   const last = await page.locator(".room-slide li").last().boundingBox();
@@ -237,8 +238,8 @@ test("a lab and a playground are lecture steps too", async () => {
   const { page, context, faults } = await open(site, { path: "/#lab=partition/a0w1w2", view: null });
   await press(page, "F4");
   await button(page, "Present from slide 1").waitFor();
-  await page.goto(`${site.base}?algorithm=raft&page=playground`);
-  await page.locator(".play-foot").waitFor();
+  await page.goto(`${site.base}?algorithm=raft&page=playground&run=free`);
+  await page.locator(".is-playground .bar").waitFor();
   await press(page, "F4");
   await page.getByText(/^Slide 2 of “My lecture”/).waitFor();
   await goTo(page, "Teach");
@@ -250,7 +251,7 @@ test("a lab and a playground are lecture steps too", async () => {
   await press(page, "Shift+P");
   await page.locator(".lab.is-room").waitFor();
   await press(page, "PageDown");
-  await page.locator(".play-foot").waitFor();
+  await page.locator(".is-playground .bar").waitFor();
   await press(page, "PageDown");
   await page.getByText("This is the end of the lecture.").waitFor();
   assert.deepEqual(await faults(), []);

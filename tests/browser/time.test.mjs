@@ -44,7 +44,7 @@ test("the list of events is a list, tells every event in words and leads there",
 
 test("the scrubber moves the playhead, by pointer and by key", async () => {
   const { page, context, faults } = await open(site);
-  const mark = (name) => page.getByRole("list", { name: "Key events" }).getByRole("button", { name, exact: true });
+  const mark = (name) => page.getByRole("list", { name: "Key steps" }).getByRole("button", { name });
   await mark("x=1 committed").click();
   await painted(page);
   assert.equal(await orrery(page, "event"), 24);

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { open, orrery, overflow, painted, press, start } from "./harness.mjs";
+import { open, openTool, orrery, overflow, painted, press, start } from "./harness.mjs";
 import { firstQuestion, narrates, shippedStory } from "./texts.mjs";
 
 const STORY = shippedStory("consensus/raft", "cold-start");
@@ -77,7 +77,7 @@ test("the wheel goes a step at each notch, and the pseudocode stands beside the 
   await canvas.hover({ position: { x: 300, y: 300 } });
   await page.mouse.wheel(0, 100);
   await page.waitForFunction(() => globalThis.orrery.event() === 1);
-  await page.getByRole("button", { name: "Pseudocode" }).click();
+  await openTool(page, "Code");
   await page.getByRole("region", { name: "Code", exact: true }).locator(".is-lit").first().waitFor();
   assert.ok((await canvas.boundingBox()).width <= (await page.locator("#drawer").boundingBox()).x, "the picture gives way");
   await page.getByRole("button", { name: "Close the tools" }).click();

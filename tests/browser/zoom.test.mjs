@@ -107,7 +107,7 @@ test("two fingers zoom without moving through the run", async () => {
 });
 
 test("with the drawer closed, a zoom key brings the Timeline and the control, also in a playground", async () => {
-  const { page, context, faults } = await open(site, { path: "/?algorithm=raft&page=playground", view: null });
+  const { page, context, faults } = await open(site, { path: "/?algorithm=raft&page=playground&run=free", view: null });
   await orrery(page, "step", 200);
   assert.equal(await page.getByRole("group", { name: "Zoom" }).count(), 0);
   await press(page, "0");

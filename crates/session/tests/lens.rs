@@ -49,6 +49,22 @@ fn moments(recording: &Recording) -> impl Iterator<Item = u32> + use<> {
 }
 
 #[test]
+fn no_message_takes_a_process_s_view_past_an_open_question() {
+    for message in
+        [PlaybackMessage::NextInteresting, PlaybackMessage::Step(9), PlaybackMessage::Newest, PlaybackMessage::Tick(50)]
+    {
+        let mut session = Session::landing();
+        let question = orrery_document::question::QuestionRef::parse("two-phase-commit/both-voted-yes/1").unwrap();
+        session.handle(orrery_player::player::message::QuestionMessage::Open(question));
+        let limit = session.reveal_limit().unwrap();
+        session.handle(LensMessage::SeeAs(Some(ProcessId(1))));
+        session.handle(PlaybackMessage::Seek(2));
+        session.handle(message.clone());
+        assert!(session.playback.event <= limit, "{message:?}");
+    }
+}
+
+#[test]
 fn what_a_process_knows_is_its_causal_past_and_nothing_else() {
     let (mut events, mut hidden) = (0u64, 0u64);
     for (entry, shipped) in scenarios() {

@@ -111,7 +111,7 @@ fn what_is_touched_can_be_broken_and_the_run_goes_on_from_there() {
     session.handle(crash.message.clone());
     assert_eq!(session.watch_view().expect("it is watched").sentence, "You crash B.");
     play(&mut session);
-    assert!(session.playback.event > 8 && session.watch_view().expect("it is watched").can_undo);
+    assert!(session.playback.event > 8 && session.can_undo());
     let view = session.watch_view().expect("it is watched");
     assert_eq!(view.context_line, story("raft", "cold-start").expect("it has a story").question);
     assert_eq!(view.sentence, "E has taken over from B as the leader.");

@@ -220,7 +220,7 @@ pub fn address_with(fragment: &str) -> String {
     // The fragment names the run from now on. Only a frame has views to choose from, but `view=watch` also decides
     // how scripts open a run.
     let is_replaced = |pair: &str| {
-        ["algorithm=", "scenario=", "page=", "item=", "present=", "cut=", "charts=", "compare="]
+        ["algorithm=", "scenario=", "page=", "run=", "item=", "present=", "cut=", "charts=", "compare="]
             .iter()
             .any(|name| pair.starts_with(name))
             || pair.starts_with("view=") && pair != "view=watch" && !is_embedded()

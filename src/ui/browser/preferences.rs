@@ -26,14 +26,17 @@ pub fn restore_preferences(session: &mut Session) {
     migrate_speed(session);
 }
 
-/// Earlier releases stored a speed for each playground. When that playground opens, the nearest speed takes its place.
+/// Earlier releases stored a speed for each playground. When it opens, the nearest speed takes its place,
+/// unless the user has chosen one for all runs.
 pub fn migrate_speed(session: &mut Session) {
     let key = format!("{SPEED_KEY}.{}", session.card().id);
     if session.is_live()
         && let Some(micros_per_second) = stored_number(&key)
     {
-        session.view.speed = nearest_speed(session, micros_per_second);
-        browser::write_storage(SPEED_KEY, &session.view.speed.to_string());
+        if stored_number(SPEED_KEY).is_none() {
+            session.view.speed = MAX_STORED_SPEED.min(nearest_speed(session, micros_per_second));
+            browser::write_storage(SPEED_KEY, &session.view.speed.to_string());
+        }
         // If storage is refused, this is done again next time.
         let _ = browser::storage().map(|storage| storage.remove_item(&key));
     }

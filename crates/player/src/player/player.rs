@@ -108,7 +108,7 @@ impl Player {
 
     /// The run for somebody who watches it; none while a question or an exercise is open.
     pub fn watched_run(&self) -> Option<WatchView> {
-        self.is_watched().then(|| build_watch_view(self.visible(), self.undo_stack.can_undo()))
+        self.is_watched().then(|| build_watch_view(self.visible()))
     }
 
     pub(crate) fn announce_playhead(&mut self) {

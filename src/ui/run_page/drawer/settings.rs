@@ -66,6 +66,8 @@ pub fn panel(shown: &Shown, dispatch: &Callback<Input>) -> Html {
                     { control(&seed(shown)) }
                     if shown.is_live() {
                         <button type="button" onclick={on_click_send(dispatch, PlayMessage::StartAgain)}>{ "Start again" }</button>
+                    } else if shown.recording().plan().recorded.is_none() {
+                        <button type="button" onclick={on_click_send(dispatch, PlayMessage::Continue)}>{ "Continue as a free run" }</button>
                     }
                 </div>
             </div>

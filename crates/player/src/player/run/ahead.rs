@@ -55,11 +55,15 @@ impl Player {
         match self.search_ahead(self.playback.event + 1, first_interesting_event) {
             Lookahead::Found(event) => self.seek(event),
             Lookahead::RunEnded => self.seek_newest(),
-            Lookahead::LimitReached => self.notify(format!(
-                "Nothing new happens in the next {MAX_LOOKAHEAD_EVENTS} events (no decisions, role changes, faults, or \
-                 violations). Send a request or inject a fault."
-            )),
+            Lookahead::LimitReached => self.notify_steady_state(),
         }
+    }
+
+    pub(crate) fn notify_steady_state(&mut self) {
+        self.notify(format!(
+            "Nothing new happens in the next {MAX_LOOKAHEAD_EVENTS} events (no decisions, role changes, faults, or \
+             violations). Send a request or inject a fault."
+        ));
     }
 
     /// Seeks to the newest event. If the playhead is there already, or the run ends there, a notice says whether more

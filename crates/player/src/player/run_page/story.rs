@@ -13,6 +13,9 @@ use crate::player::state::question::Phase;
 use crate::player::what_if::{WhatIf, what_if};
 use crate::trace::Recording;
 
+/// The outline of a long run only covers the events around the playhead, so its key steps are found again this often.
+const EVENTS_PER_POSITION: u32 = 256;
+
 /// A run with a start, key steps, and an ending.
 pub struct Story {
     pub start: u32,
@@ -23,7 +26,7 @@ pub struct Story {
     /// The key steps that are the user's own moves.
     pub moves: Vec<u32>,
     /// The run up to the last key step, because a playground records no further than it has shown.
-    pub(crate) recording: Recording,
+    pub(crate) rehearsal: Option<Recording>,
 }
 
 impl Story {
@@ -50,7 +53,8 @@ impl Story {
 #[derive(Clone, PartialEq)]
 pub(crate) struct Key {
     branch: usize,
-    event: u32,
+    /// It changes whenever the playhead can have other key steps.
+    position: u32,
     recorded: u32,
     decisions: usize,
     limit: Option<u32>,
@@ -86,7 +90,11 @@ pub fn story(shown: &Shown) -> Option<Rc<Story>> {
     }
     let key = Key {
         branch: shown.run.branch,
-        event: shown.playback.event,
+        position: match shown.incident() {
+            Some(incident) => incident.end,
+            None if shown.is_watched() => shown.playback.event / EVENTS_PER_POSITION,
+            None => shown.playback.event,
+        },
         recorded: shown.recording().len(),
         decisions: shown.recording().decisions().len(),
         limit: shown.reveal_limit(),
@@ -100,7 +108,7 @@ pub fn story(shown: &Shown) -> Option<Rc<Story>> {
 pub fn is_over(shown: &Shown) -> bool {
     match story(shown) {
         Some(story) => shown.playback.event >= story.end(),
-        None => experiment::scripted(shown).is_some() || what_if(shown).is_some(),
+        None => shown.is_live() && (experiment::scripted(shown).is_some() || what_if(shown).is_some()),
     }
 }
 
@@ -118,7 +126,7 @@ fn of_what_if(shown: &Shown, what_if: &WhatIf) -> Story {
         steps: what_if.steps.clone(),
         pauses,
         moves: what_if.moves.clone(),
-        recording: what_if.recording.clone(),
+        rehearsal: Some(what_if.recording.clone()),
     }
 }
 
@@ -130,7 +138,7 @@ fn watched(shown: &Shown) -> Story {
     // In a challenge, each key step is a chance to make a move.
     let events = steps.iter().map(|step| step.event);
     let pauses = if shown.has_goal() { events.collect() } else { events.last().into_iter().collect() };
-    Story { start, steps, pauses, moves: Vec::new(), recording: shown.recording().clone() }
+    Story { start, steps, pauses, moves: Vec::new(), rehearsal: None }
 }
 
 /// The key steps of a question or an exercise. They end where it does, so that they give nothing away.
@@ -149,5 +157,5 @@ fn so_far(shown: &Shown) -> Story {
         let index = steps.partition_point(|step| step.event < event);
         steps.insert(index, KeyStep { event, label: "The question".to_owned() });
     }
-    Story { start: 0, steps, pauses: Vec::new(), moves: Vec::new(), recording: shown.recording().clone() }
+    Story { start: 0, steps, pauses: Vec::new(), moves: Vec::new(), rehearsal: None }
 }

@@ -23,11 +23,11 @@ use crate::trace::{BranchTree, KnownRun, Recording};
 
 impl Player {
     pub fn apply_within_limits(&mut self, input: PlayerInput) {
-        match (self.lens.process, self.reveal_limit()) {
-            (Some(process), _) => self.apply_through_lens(process, input),
-            (None, _) if self.apply_to_past(&input) => {}
-            (None, Some(limit)) => self.apply_up_to(limit, input),
-            (None, None) => self.apply(input),
+        let lens = self.lens.process;
+        match lens {
+            Some(process) => self.apply_through_lens(process, input),
+            None if self.apply_to_past(&input) => {}
+            None => self.apply_up_to_question(input),
         }
     }
 
@@ -60,10 +60,10 @@ impl Player {
             }
             PlayerInput::Playback(PlaybackMessage::Newest) => {
                 let last = self.recording().causal_order().events_of(process).last().copied();
-                self.apply(PlayerInput::Playback(PlaybackMessage::Seek(last.unwrap_or(0))));
+                self.apply_up_to_question(PlayerInput::Playback(PlaybackMessage::Seek(last.unwrap_or(0))));
             }
             PlayerInput::Playback(PlaybackMessage::Tick(_)) => {
-                self.apply(message);
+                self.apply_up_to_question(message);
                 // Playing also stops at a key event, without a notice, and there the run does go on.
                 if !self.playback.playing && self.feedback.notice.is_some() {
                     self.notify_process_idle(process);
@@ -99,7 +99,14 @@ impl Player {
                     self.diagram = diagram;
                 }
             }
-            other => self.apply(other),
+            other => self.apply_up_to_question(other),
+        }
+    }
+
+    fn apply_up_to_question(&mut self, message: PlayerInput) {
+        match self.reveal_limit() {
+            Some(limit) => self.apply_up_to(limit, message),
+            None => self.apply(message),
         }
     }
 
@@ -127,7 +134,7 @@ impl Player {
         }
         let from = self.playback.event + 1;
         match self.search_ahead(from, own_event) {
-            Lookahead::Found(event) => self.apply(PlayerInput::Playback(PlaybackMessage::Seek(event))),
+            Lookahead::Found(event) => self.apply_up_to_question(PlayerInput::Playback(PlaybackMessage::Seek(event))),
             Lookahead::RunEnded | Lookahead::LimitReached => {
                 self.playback.playing = false;
                 self.notify_process_idle(process);

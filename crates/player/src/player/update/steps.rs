@@ -1,7 +1,7 @@
 //! The steps that every message goes through. An owner with messages of its own calls them one by one.
 
 use crate::model::ProcessId;
-use crate::player::message::{PlayMessage, PlaybackMessage};
+use crate::player::message::{PlayMessage, PlaybackMessage, Tool};
 use crate::player::player::Notice;
 use crate::player::questions::asked::{interpret_as_answer, refresh_question};
 use crate::player::run_page::drawer::{needs_drawer, refuse_tools};
@@ -111,7 +111,8 @@ impl Player {
             let is_move = matches!(message, Some(PlayerInput::Act(_) | PlayerInput::Play(PlayMessage::Press(_))));
             let event = self.playback.event;
             let is_what_if = || what_if(self).is_some_and(|it| event < it.ends_at && it.moves.contains(&event));
-            let plays_on = is_move && self.is_live() && is_what_if();
+            let goes_by_hand = self.view.reduces_motion || self.open_tool() == Some(Tool::Steps);
+            let plays_on = is_move && event != old.event && !goes_by_hand && self.is_live() && is_what_if();
             self.playback.playing |= plays_on;
             let is_step = matches!(message, Some(PlayerInput::Playback(_) | PlayerInput::ShowWhy(_)));
             let tells_step = is_step && !self.playback.playing;

@@ -48,7 +48,7 @@ impl Learning {
         let mut response = Response::default();
         if let Some(event) = open.evidence.as_mut().and_then(|evidence| evidence.event.as_mut()) {
             *event = (*event).min(shown.recording().last()).max(shown.playback.event);
-            response = PlaybackChange::SetPlaying(shown.playback.event < *event).into();
+            response = PlaybackChange::PlayUntil(*event).into();
         }
         let response = response.and(stop_at_outcome(shown, &mut open)).and(self.beat_notes(&open, shown));
         self.open = Some(open);

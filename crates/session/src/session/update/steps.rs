@@ -63,8 +63,12 @@ impl Session {
     /// sake, so its results don't depend on the page. The drawer stays as it is, unless the script opens a question.
     pub fn without_narration<T>(&mut self, change: impl FnOnce(&mut Session) -> T) -> T {
         let skips_routine = std::mem::take(&mut self.view.skips_routine);
+        let was_playing = self.playback.playing;
         let result = if self.is_live() { change(self) } else { self.without_drawer(change) };
         self.view.skips_routine = skips_routine;
+        // A script mustn't find itself racing the clock because its move has made a story play on.
+        let may_play = was_playing || !self.is_live();
+        self.playback.playing &= may_play;
         self.refresh_visible(true);
         result
     }

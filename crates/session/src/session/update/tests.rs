@@ -61,10 +61,15 @@ fn commands_that_run_ahead_end_where_nothing_more_happens_by_itself() {
     );
     assert!(session.recording().len() < 1_000, "{} events are recorded", session.recording().len());
 
-    let before = session.playback.event;
     session.handle(PlaybackMessage::TogglePlay);
-    session.handle(PlaybackMessage::Tick(17));
-    assert_eq!((session.playback.playing, session.playback.event), (true, before + 17), "whoever plays on sees them");
+    while session.playback.playing {
+        session.handle(PlaybackMessage::Tick(17));
+        assert!(session.playback.event < 1_000, "it plays heartbeats at step {}", session.playback.event);
+    }
+    assert!(notice_text(&session).starts_with("Nothing new happens in the next"), "{}", notice_text(&session));
+    let before = session.playback.event;
+    session.handle(PlaybackMessage::Step(17));
+    assert_eq!(session.playback.event, before + 17, "whoever steps on sees them");
 
     // The same holds through a lens.
     session.handle(LensMessage::SeeAs(Some(A)));

@@ -163,7 +163,7 @@ pub static WORDS: &[Word] = words! {
         Clause["timer" "on"] "with" "timer name in 50 ms with value" "Passes a value from a timer to its handler.";
         Clause["say"] "in" "say \"…\" in \"Phase\"" "Moves the run to one of the phases that “phases” lists.";
         Clause["say"] "note" "say \"…\" note \"too late\"" "Writes a few words beside the event in the diagram.";
-        Clause["say"] "as" "say \"…\" as \"Label\"" "Makes this step a key event, at which playback stops.";
+        Clause["say"] "as" "say \"…\" as \"Label\"" "Makes this step a key step, at which the clock holds.";
         Clause["show" "draw" "record"] "as" "show jobs as queue" "Chooses the style in which something is displayed.";
         Clause["show"] "like" "REFUND like CHARGE" "Draws a message in the color of another one.";
         Clause["rule"] "breaks" "rule name \"reason\" breaks \"property\"" "Names the property that fails without the rule.";

@@ -15,8 +15,6 @@ pub struct OriginalRunView {
     pub branch: usize,
     /// The label of the button that returns to it.
     pub label: String,
-    /// Index of the last milestone that both runs share.
-    pub last_shared_index: usize,
 }
 
 /// The parent branch, and the last event that both share.
@@ -55,9 +53,8 @@ pub(crate) fn outcome_of_change(shown: &Shown) -> Option<(String, String)> {
     Some(ending_of(shown, last_change(shown)?).outcome().clone())
 }
 
-/// The original run, for the second row of milestones.
-pub(crate) fn original_view(shown: &Shown, milestones: &[u32]) -> Option<OriginalRunView> {
-    let (branch, last_shared) = fork_point(shown)?;
-    let milestone = milestones.partition_point(|milestone| *milestone <= last_shared).saturating_sub(1);
-    Some(OriginalRunView { branch, label: "Show the original run".to_owned(), last_shared_index: milestone })
+/// The run that the shown fork began in.
+pub(crate) fn original_view(shown: &Shown) -> Option<OriginalRunView> {
+    let (branch, _) = fork_point(shown)?;
+    Some(OriginalRunView { branch, label: "Show the original run".to_owned() })
 }

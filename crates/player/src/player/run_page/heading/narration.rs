@@ -9,7 +9,7 @@ use crate::scene::words::narration::{property_label, verdict_at};
 
 use crate::explore;
 use crate::player::message::QuestionMessage;
-use crate::player::run_page::footer::stops::{opening_step, shown_story, story_milestones};
+use crate::player::run_page::footer::stops::{opening_step, shown_story};
 use crate::player::run_page::heading::changed::{
     OriginalRunView, change_summary, change_up_to, original_view, outcome_of_change,
 };
@@ -33,7 +33,6 @@ pub struct WatchView {
     pub disabled_rules: Vec<&'static str>,
     /// What happened in this step, and why.
     pub sentence: String,
-    pub can_undo: bool,
     /// The run as it was, after a change.
     pub original: Option<OriginalRunView>,
     /// Summary of the algorithm, once the person has asked for it.
@@ -204,15 +203,13 @@ pub fn may_ask_when_too_late(shown: &Shown) -> bool {
     is_built_in && is_paused && !shown.is_live() && is_violated_at(shown, shown.playback.event)
 }
 
-pub(crate) fn build_watch_view(shown: &Shown, can_undo: bool) -> WatchView {
-    let milestones = story_milestones(shown);
+pub(crate) fn build_watch_view(shown: &Shown) -> WatchView {
     let disabled_rules = shown.run.entry.card.variants.iter().filter(|variant| shown.has_variant(variant.id));
     WatchView {
         context_line: context_line(shown),
         disabled_rules: disabled_rules.map(|variant| variant.rule).collect(),
         sentence: watched_text(shown).0,
-        can_undo,
-        original: original_view(shown, &milestones),
+        original: original_view(shown),
         summary: summary_view(shown),
     }
 }

@@ -8,8 +8,9 @@ use super::buttons::button;
 use super::pace::{EASE_MICROS, ease_percent, hold_micros, hurry, min_gap, speed};
 use super::{experiment, headline};
 use crate::model::{SECOND, Time};
-use crate::player::lookup::time_of;
+use crate::player::lookup::{first_interesting_event, time_of};
 use crate::player::message::PlayButton;
+use crate::player::run::ahead::Lookahead;
 use crate::player::run::playback::Stop;
 use crate::player::run_page::heading::narration::is_violated_at;
 use crate::player::run_page::heading::narration::watched_text_at;
@@ -59,7 +60,7 @@ fn gap_after(shown: &Shown, event: u32) -> Option<u64> {
     let time_in = |run: &Recording| run.row(event + 1).map(|row| row.at);
 
     // A what-if may redirect a request next, which the world itself doesn't know about.
-    let in_story = || time_in(&story(shown)?.recording);
+    let in_story = || time_in(story(shown)?.rehearsal.as_ref()?);
     let next = time_in(recording).or_else(in_story).or_else(|| recording.head().next_event_time())?;
     Some(next.since(time_of(recording, event)).max(min_gap(shown)))
 }
@@ -179,6 +180,7 @@ pub(crate) fn play_events(player: &mut Player, count: u32) {
         if !move_to_next_event(player) || must_pause(player, story.as_deref()) {
             player.playback.playing = false;
             player.playback.stop = None;
+            player.playback.waited = 0;
             return end_hold(player);
         }
         if player.playback.holds.left > 0 {
@@ -192,7 +194,14 @@ fn move_to_next_event(player: &mut Player) -> bool {
     let event = player.playback.event + 1;
     if player.is_live() && event > LAST_LIVE_EVENT {
         let limit = with_commas(u64::from(LAST_LIVE_EVENT));
-        player.notify(format!("A playground stops after {limit} events. Click “Start again” for a new run."));
+        player
+            .notify(format!("A playground stops after {limit} events. Click “Start again” in Settings for a new run."));
+        return false;
+    }
+    // Step by step, nobody wants to watch heartbeats forever.
+    let is_at_edge = !player.is_live() && event > player.recording().last();
+    if is_at_edge && let Lookahead::LimitReached = player.search_ahead(event, first_interesting_event) {
+        player.notify_steady_state();
         return false;
     }
     if !player.recording_mut().record_to(event + 1) {
@@ -256,8 +265,8 @@ pub(crate) fn hold_at_start(player: &mut Player) {
 pub(super) fn move_to(player: &mut Player, event: u32) {
     let branch = player.run.branch;
     player.playback.event = event;
-    player.playback.waited = 0;
     if player.is_live() {
+        player.playback.waited = 0;
         player.live.iter_mut().for_each(|live| live.position = Some((branch, event)));
     }
 }

@@ -107,7 +107,8 @@ pub(super) fn start(player: &mut Player, index: usize) {
         Err(error) => return player.refuse(format!("This experiment can’t be played ({error}).")),
     };
 
-    let setup = experiment.story.recording.truncated_with(experiment.starts_at, []);
+    let mut setup = Recording::new(player.run.entry.algorithm(&experiment.plan), experiment.plan.clone(), Vec::new());
+    setup.record_to(experiment.starts_at + 1);
     let mut next = Shown::from_branches(player.run.entry, BranchTree::new(setup), 0, experiment.starts_at);
     next.live = Some(Live { experiment: Some(experiment), ..Live::default() });
     switch_to(player, next);
@@ -149,7 +150,7 @@ impl Experiment {
         }
 
         let plan = run.plan().clone();
-        let story = Story { start: starts_at, steps, pauses: vec![ends_at], moves: Vec::new(), recording: run };
+        let story = Story { start: starts_at, steps, pauses: vec![ends_at], moves: Vec::new(), rehearsal: Some(run) };
         Experiment {
             index,
             scenario: Rc::new(scenario),

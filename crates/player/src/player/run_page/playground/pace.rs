@@ -88,16 +88,18 @@ fn stretch_speed(shown: &Shown) -> u64 {
     let event = shown.playback.event;
     let usual = usual_speed(shown.recording());
     let Some(story) = story(shown) else { return usual };
-    let (to, allowed) = match (shown.reveal_limit(), story.step_after(event), shown.playback.stop) {
-        (Some(limit), ..) => (limit, MAX_ANSWER_MICROS),
-        (None, Some(step), _) => (step, MAX_STRETCH_MICROS),
-        (None, None, Some(Stop::Event(stop))) => (stop, MAX_ANSWER_MICROS),
+    let (from, to, allowed) = match (shown.reveal_limit(), story.step_after(event), shown.playback.stop) {
+        (Some(limit), ..) => (event, limit, MAX_ANSWER_MICROS),
+        (None, Some(step), _) => (story.step_before(event + 1), step, MAX_STRETCH_MICROS),
+        (None, None, Some(Stop::Event(stop))) => (event, stop, MAX_ANSWER_MICROS),
         (None, None, _) => return usual,
     };
-    let from = story.step_before(event + 1);
-    let measure = || distance(&story.recording, (from, to), min_gap(shown));
-    let distance =
-        shown.caches.stretch.get_or_compute((shown.run.branch, shown.recording().decisions().len(), from, to), measure);
+
+    // The stretch is measured once, when the clock sets out on it.
+    let recording = story.rehearsal.as_ref().unwrap_or(shown.recording());
+    let measure = || distance(recording, (from, to), min_gap(shown));
+    let key = (shown.run.branch, shown.recording().decisions().len(), shown.playback.jumps, to);
+    let distance = shown.caches.stretch.get_or_compute(key, measure);
     usual.max(distance.saturating_mul(SECOND) / allowed)
 }
 
