@@ -93,7 +93,7 @@ test("on a phone everything has its room, and a popover opens as a sheet", async
   assert.equal(await overflow(page), 0);
   await press(page, "ArrowDown");
   const choices = await page.getByRole("dialog", { name: "A" }).boundingBox();
-  assert.ok(choices.y >= 0 && choices.width > 360 && choices.y + choices.height <= 844 - 64, JSON.stringify(choices));
+  assert.ok(choices.y >= 0 && choices.width > 360 && choices.y + choices.height <= (await page.locator(".foot").boundingBox()).y, JSON.stringify(choices));
   assert.deepEqual(await faults(), []);
   await context.close();
 });
