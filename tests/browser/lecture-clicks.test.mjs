@@ -53,20 +53,21 @@ test("on every screen, the buttons of a message at the bottom of a lecture take 
 
   await onEachScreen(page, SCREENS, async ({ name }) => {
     for (const id of await page.locator(".canvas-marks > [id^=mark-]").evaluateAll((all) => all.map(({ id }) => id))) {
-      // A label that has the focus grows, and may take the place of another.
-      await page.evaluate(() => document.activeElement.blur());
-      await painted(page);
       await page.locator(`#${id}`).dispatchEvent("click");
       await page.locator(".popover").waitFor();
       await painted(page);
       assert.deepEqual(await coveredControls(page), [], `${id} at ${name}`);
       await press(page, "Escape");
+      // The focus returns to the label, which would then be drawn in the place of another.
+      await page.evaluate(() => document.activeElement.blur());
+      await painted(page);
     }
   });
 
   await page.locator(".canvas-marks").getByRole("button", { name: /^DECISION.* from A to B/ }).dispatchEvent("click");
+  const forks = (await orrery(page, "forks")).length;
   await clickOn(page, page.getByRole("button", { name: "Drop" }));
-  assert.equal((await orrery(page, "forks")).length, 2);
+  assert.equal((await orrery(page, "forks")).length, forks + 1);
 });
 
 test("on every screen, the legend and the drawer of a presentation take clicks, and so do the presenter's buttons", async (t) => {

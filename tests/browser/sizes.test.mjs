@@ -161,8 +161,12 @@ test("on a telephone: step, tap a message, drop it, deliver another", async () =
     for (const { x, y } of messages) {
       await page.mouse.click(x, y);
       await painted(page);
-      // What has ended can be looked at and no more.
-      if ((await bar.getByRole("button", { name: "Drop" }).count()) > 0) return;
+      // Only a message in flight can be delivered.
+      if ((await bar.getByRole("button", { name: "Deliver now" }).count()) > 0) return;
+      // A card moves the marks, so it has to close before the next tap.
+      if (await bar.count()) await bar.getByRole("button", { name: "Close" }).click();
+      await page.evaluate(() => scrollTo(0, 0));
+      await painted(page);
     }
     assert.fail(`nothing can be dropped among: ${messages.map(({ text }) => text).join(" | ")}`);
   };
