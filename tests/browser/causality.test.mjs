@@ -61,7 +61,7 @@ test("a cut is dragged, moved by key and by button, and says what it tears", asy
   await press(page, "c");
   const straight = await frontier(page);
   assert.match(await said(page), /This cut is consistent/);
-  await drag(page, await find(page, "the cut at process A"), -160);
+  await drag(page, await find(page, "the cut at process A"), -280);
   const dragged = await frontier(page);
   assert.ok(dragged.A < straight.A, "the handle went back along its lane");
   assert.deepEqual({ ...dragged, A: 0 }, { ...straight, A: 0 }, "no other handle moved");
@@ -137,7 +137,9 @@ test("past and future follow the pointer and the selection", async () => {
     assert.ok(await wasPainted(page, words), `the legend explains ${words}`);
   }
   const focused = await colours();
-  await page.mouse.move(other.x, other.y);
+  // The picture has made room for the card.
+  const moved = await find(page, "Step 12. ");
+  await page.mouse.move(moved.x, moved.y);
   await painted(page);
   assert.notEqual(await colours(), focused, "the event on hover is the apex");
   await page.mouse.move(2, 2);

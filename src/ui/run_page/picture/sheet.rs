@@ -223,7 +223,10 @@ impl PictureCanvas {
         }
         options.has_switch = shown.has_picture_switch();
         options.has_zoom_control = shown.has_side_switch();
-        options.clock_switch_width = screen.clock_switch_width(shown.clock_kinds().len());
+        // On a laptop, that switch moves under an open card, so that the legend keeps its room.
+        if !options.has_card || screen != Screen::Laptop {
+            options.clock_switch_width = screen.clock_switch_width(shown.clock_kinds().len());
+        }
         options.picked = shown.picked_events();
         options.may_drag_snapshot = shown.offers_moves();
         if let (true, Selection::Event(event)) = (shown.has_event_card(), shown.selection.selection) {
