@@ -80,7 +80,7 @@ pub(crate) fn figure(writer: &mut Writer<'_>, text: &str, line: usize, number: u
 }
 
 /// What the page needs to bring the figure to life.
-fn spec_of(block: &FigureBlock<'_>) -> Result<FigureSpec, String> {
+pub(super) fn spec_of(block: &FigureBlock<'_>) -> Result<FigureSpec, String> {
     Ok(FigureSpec {
         link: block.run.document.to_link().map_err(|error| error.to_string())?,
         algorithm: block.run.document.algorithm.clone(),

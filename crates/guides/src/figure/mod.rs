@@ -11,6 +11,8 @@ mod shell;
 mod opening;
 mod words;
 mod chart;
+#[cfg(test)]
+mod prompts;
 
 pub(crate) use block::first_figure_moment;
 pub(crate) use chart::chart;
