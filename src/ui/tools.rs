@@ -205,6 +205,7 @@ const PLAIN_WATCHING: Watching = Watching {
 pub fn install_watching() {
     crate::player::tools::enable_links();
     sheets::adopt_styles(embedded_text!("static/watch.css"));
+    sheets::adopt_styles(embedded_text!("static/what-changed.css"));
     WATCHING.install(watching().or(Some(PLAIN_WATCHING)));
 }
 

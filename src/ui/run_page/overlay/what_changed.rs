@@ -1,0 +1,71 @@
+//! The pane that compares a what-if with its story, at the first difference and at the ending.
+
+use yew::prelude::*;
+
+use crate::player::Shown;
+use crate::player::message::{BranchMessage, CompareMessage};
+use crate::player::what_if::{Difference, WhatIf, what_if};
+use crate::scene::input::scene_input::Selection;
+use crate::session::Input;
+use crate::ui::run_page::heading::with_plain_names;
+use crate::ui::widgets::buttons::on_click_send;
+
+pub fn what_changed(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+    let has_room = shown.selection.selection == Selection::Nothing && shown.compared_fork().is_none();
+    let Some(what_if) = what_if(shown).filter(|_| has_room) else { return html! {} };
+    let event = shown.playback.event;
+    let difference = what_if.first_difference.as_ref().filter(|difference| difference.event == event);
+    let is_ending = event == what_if.ends_at;
+    if difference.is_none() && !is_ending {
+        return html! {};
+    }
+
+    html! {
+        // It can take the focus, so that the keyboard can scroll it.
+        <section class="docked what-changed" aria-label="What changed" tabindex="0">
+            <h2>{ "What changed" }</h2>
+            if let Some(difference) = difference { { both_sentences(difference) } }
+            if is_ending { { ending(&what_if) } }
+            <div class="what-changed-actions">
+                <button type="button" onclick={on_click_send(dispatch, CompareMessage::WithStory)}>{ "Show both runs" }</button>
+                <button type="button" onclick={on_click_send(dispatch, BranchMessage::BackToStory)}>{ "Back to the story" }</button>
+            </div>
+        </section>
+    }
+}
+
+fn both_sentences(difference: &Difference) -> Html {
+    html! {
+        <>
+            <dl>
+                <dt>{ "Original run" }</dt><dd>{ with_plain_names(&difference.original) }</dd>
+                <dt>{ "Your run" }</dt><dd class="differs">{ with_plain_names(&difference.changed) }</dd>
+            </dl>
+            if !difference.reason.is_empty() { <p>{ with_plain_names(&difference.reason) }</p> }
+        </>
+    }
+}
+
+fn ending(what_if: &WhatIf) -> Html {
+    html! {
+        <>
+            if what_if.rows.is_empty() {
+                <p>{ with_plain_names(&what_if.conclusion) }</p>
+            } else {
+                <table>
+                    <thead><tr><td></td><th scope="col">{ "Original run" }</th><th scope="col">{ "Your run" }</th></tr></thead>
+                    <tbody>
+                        for row in what_if.rows.iter() {
+                            <tr class={classes!(row.differs.then_some("is-changed"))}>
+                                <th scope="row">{ with_plain_names(&row.name) }</th>
+                                <td>{ with_plain_names(&row.original) }</td>
+                                <td class={classes!(row.differs.then_some("differs"))}>{ with_plain_names(&row.yours) }</td>
+                            </tr>
+                        }
+                    </tbody>
+                </table>
+            }
+            for note in what_if.notes.iter() { <p>{ with_plain_names(note) }</p> }
+        </>
+    }
+}
