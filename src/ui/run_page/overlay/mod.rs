@@ -4,6 +4,7 @@ pub mod chips;
 mod late;
 pub mod pair;
 pub mod vote;
+pub mod what_changed;
 
 use yew::prelude::*;
 
@@ -18,6 +19,7 @@ use crate::ui::widgets::buttons::on_click_send;
 pub(super) fn overlay(session: &Session, view: &WatchView, dispatch: &Callback<Input>) -> Html {
     html! {
         <>
+            { what_changed::what_changed(session, dispatch) }
             if let Some(summary) = &view.summary { { self::summary(session, summary, dispatch) } }
             if let Some(too_late_view) = session.workspace.labs.too_late_view(session) {
                 <late::TooLateStrip key="late" view={too_late_view} is_in_lecture={session.workspace.lectures.lecture_progress().is_some()}
