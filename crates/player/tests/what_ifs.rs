@@ -111,6 +111,7 @@ fn a_redirected_request_is_in_the_link_but_is_not_a_move_and_is_undone_with_the_
 
         go_to(&mut player, answer.ends_at);
         assert_eq!(player.world().digest(), digest);
+        assert!(player.recording().acts(20, answer.ends_at).iter().any(|(_, action)| action.is_request()));
         assert_eq!(moves_up_to(player.recording(), answer.ends_at).collect::<Vec<_>>(), answer.moves);
 
         player.handle(BranchMessage::Undo);
