@@ -156,6 +156,7 @@ test("on a telephone: step, tap a message, drop it, deliver another", async () =
   const { page, context, faults } = await open(site, { width: 390, height: 844 });
   const bar = page.locator(".popover");
   const tap = async () => {
+    await page.evaluate(() => scrollTo(0, 0));
     const all = await marks(page, "space-time");
     const messages = all.filter(({ text }) => / from \w+ to \w+, /.test(text) && !/not sent yet/.test(text)).reverse();
     for (const { x, y } of messages) {
