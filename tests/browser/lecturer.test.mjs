@@ -68,7 +68,7 @@ const CONSENSUS = "Consensus";
 const QUESTIONS = {
   "Can B's clock run fast?": [TIME, 1, 2, async (lecturer, page) => {
     await lecturer.clickAt(await centerOf(page, 1));
-    await lecturer.click(lecturer.button(/^Fast/));
+    await lecturer.click(lecturer.button("Make its clock fast"));
     assert.ok((await chips(page)).includes("B has a fast clock"));
     assert.equal(await lecturer.button("Physical").getAttribute("aria-pressed"), "true");
   }],
@@ -92,12 +92,12 @@ const QUESTIONS = {
   "Lamport and vector together?": [TIME, 5, 3, async (lecturer, page) => {
     await lecturer.click(lecturer.button(/^Lamport$/));
     for (const step of [/^Step 1\./, /^Step 2\./]) await lecturer.clickAt(await lecturer.mark(step));
-    assert.match(await page.locator(".pair-card table").innerText(), /Vector[^]*Lamport|Lamport[^]*Vector/i);
+    assert.deepEqual((await page.locator(".pair-card thead tr").last().innerText()).trim().split(/\s+/).slice(-4), ["A", "B", "C", "Lamport"]);
   }],
   "What if it arrived later?": [TIME, 5, 2, async (lecturer, page) => {
     await lecturer.clickAt(await lecturer.mark(/ from A to B, received/));
     await lecturer.click(lecturer.button(/^Delay/));
-    assert.match((await sentences(page, 0, 20)).join("\n"), /Delay/);
+    assert.match((await sentences(page, 0, 20)).join("\n"), /is delayed/);
   }],
   "What if the marker overtakes?": [TIME, 7, 3, async (lecturer, page) => {
     await lecturer.clickAt(await lecturer.mark(/^PAYMENT from A to B/));
@@ -116,7 +116,7 @@ const QUESTIONS = {
     await page.mouse.move(40, handle.y, { steps: 6 });
     await page.mouse.up();
     lecturer.clicks += 1;
-    await page.getByRole("status").filter({ hasText: /consistent/ }).first().waitFor({ state: "attached" });
+    assert.match(await page.locator("[role=status][aria-live]").first().textContent(), /inconsistent|isn.t consistent/i);
   }],
   "Both time out at once?": [CONSENSUS, 2, 3, async (lecturer, page) => {
     await lecturer.click(keySteps(page).first());
@@ -143,7 +143,7 @@ const QUESTIONS = {
     assert.match((await sentences(page, 0, 200)).join("\n"), /Write x=1 at B/);
   }],
   "Why did it refuse to vote?": [CONSENSUS, 3, 2, async (lecturer, page) => {
-    await lecturer.clickAt(await lecturer.mark(/^Step \d+\. .*(rejects|refuses)/));
+    await lecturer.clickAt(await lecturer.mark(/^Step 3\. .*: no to A/));
     assert.match(await page.locator("main").innerText(), /already voted/);
   }],
   "What is in each log?": [CONSENSUS, 1, 0, async (lecturer, page) => {

@@ -165,7 +165,6 @@ pub struct Caches {
     /// The stories of the shown algorithm or program.
     pub story_list: Cache<(), Vec<ListedStory>>,
     pub(crate) story: StoryCache,
-    pub(crate) changed_story: Cache<crate::player::run_page::story::SameWhatIf, crate::player::run_page::story::Story>,
     /// The simulated time that the clock spends between two key steps, keyed by the branch, its decisions, the count of jumps, and the later step.
     pub(crate) stretch: Cache<(usize, usize, u32, u32), u64>,
     /// The scenario after the one with this id.

@@ -4,21 +4,16 @@ use yew::prelude::*;
 
 use crate::player::Shown;
 use crate::player::message::{BranchMessage, CompareMessage};
-use crate::player::what_if::{Difference, WhatIf, what_if};
-use crate::scene::input::scene_input::Selection;
+use crate::player::what_if::{Difference, WhatIf, explained_what_if};
 use crate::session::Input;
 use crate::ui::run_page::heading::with_plain_names;
 use crate::ui::widgets::buttons::on_click_send;
 
 pub fn what_changed(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let has_room = shown.selection.selection == Selection::Nothing && shown.compared_fork().is_none();
-    let Some(what_if) = what_if(shown).filter(|_| has_room) else { return html! {} };
+    let Some(what_if) = explained_what_if(shown) else { return html! {} };
     let event = shown.playback.event;
     let difference = what_if.first_difference.as_ref().filter(|difference| difference.event == event);
     let is_ending = event == what_if.ends_at;
-    if difference.is_none() && !is_ending {
-        return html! {};
-    }
 
     html! {
         // It can take the focus, so that the keyboard can scroll it.
@@ -36,13 +31,10 @@ pub fn what_changed(shown: &Shown, dispatch: &Callback<Input>) -> Html {
 
 fn both_sentences(difference: &Difference) -> Html {
     html! {
-        <>
-            <dl>
-                <dt>{ "Original run" }</dt><dd>{ with_plain_names(&difference.original) }</dd>
-                <dt>{ "Your run" }</dt><dd class="differs">{ with_plain_names(&difference.changed) }</dd>
-            </dl>
-            if !difference.reason.is_empty() { <p>{ with_plain_names(&difference.reason) }</p> }
-        </>
+        <dl>
+            <dt>{ "Original run" }</dt><dd>{ with_plain_names(&difference.original) }</dd>
+            <dt>{ "Your run" }</dt><dd class="differs">{ with_plain_names(&difference.changed) }</dd>
+        </dl>
     }
 }
 

@@ -15,6 +15,7 @@ use crate::player::run_page::picture::export::step_timing;
 use crate::player::run_page::picture::figure::NETWORK_SHARE;
 use crate::player::run_page::picture::outline::outline;
 use crate::player::run_page::playground::clock::micros_to_next_event;
+use crate::player::what_if::explained_what_if;
 use crate::scene::draw::hit::{Hit, HitShape, HitTarget, MIN_HIT_SIZE, MIN_TOUCH_HIT_SIZE};
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::theme::{Theme, Tone};
@@ -225,6 +226,8 @@ impl PictureCanvas {
         if let Some((tools, views)) = tools::loaded().zip(self.framed_views) {
             return (tools.draw_frame)(shown, &input, views, &options, size);
         }
+        // Only a laptop has room for the table beside the pane.
+        options.hides_table |= screen != Screen::Laptop && explained_what_if(shown).is_some();
         options.has_switch = shown.has_picture_switch();
         options.has_zoom_control = shown.has_side_switch();
         // On a laptop, that switch moves under an open card, so that the legend keeps its room.

@@ -62,22 +62,12 @@ pub(crate) struct Key {
     has_goal: bool,
 }
 
-pub(crate) struct SameWhatIf(Rc<WhatIf>);
-
-impl PartialEq for SameWhatIf {
-    fn eq(&self, other: &SameWhatIf) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-    }
-}
-
 pub(crate) type StoryCache = Cache<Key, Story>;
 
 /// The story of the shown run. A free run has none, and neither has the whole run behind one process's view.
 pub fn story(shown: &Shown) -> Option<Rc<Story>> {
     let changed = what_if(shown).filter(|_| shown.is_watched());
-    let changed = changed.map(|what_if| {
-        shown.caches.changed_story.get_or_compute(SameWhatIf(what_if.clone()), || of_what_if(shown, &what_if))
-    });
+    let changed = changed.map(|what_if| what_if.story.get_or_init(|| Rc::new(of_what_if(shown, &what_if))).clone());
     if shown.is_live() {
         let story = changed.or_else(|| Some(experiment::scripted(shown)?.story.clone()))?;
         return (shown.playback.event <= story.end()).then_some(story);

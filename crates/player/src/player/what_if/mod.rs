@@ -8,10 +8,12 @@ pub(crate) mod redirect;
 mod steps;
 pub(crate) mod story;
 
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 use crate::model::digest_of;
 use crate::player::cache::Cache;
+use crate::player::run_page::story::Story;
 use crate::player::shown::Shown;
 use crate::scene::run_view::key_steps::KeyStep;
 use crate::trace::{Recording, RunComparison};
@@ -19,7 +21,7 @@ use crate::trace::{Recording, RunComparison};
 pub use changes::Row;
 pub use difference::Difference;
 use ending::PlayedRuns;
-use story::Story;
+use story::WrittenStory;
 
 /// In a playground, a move that comes this many events after the story would have ended is no longer compared with it.
 const MAX_EXTRA_EVENTS: u32 = 1_000;
@@ -42,6 +44,8 @@ pub struct WhatIf {
     pub rows: Vec<Row>,
     /// A sentence for each entry of the script that was redirected, was skipped, or is still waiting.
     pub notes: Vec<String>,
+    /// The same steps, as the clock and the track need them.
+    pub(crate) story: OnceCell<Rc<Story>>,
 }
 
 /// The key has the address of the plan, which the cached recording keeps alive, a digest of the decisions, and the
@@ -54,7 +58,7 @@ pub fn what_if(shown: &Shown) -> Option<Rc<WhatIf>> {
     if recording.decisions().is_empty() || shown.lens.process.is_some() || shown.hides_future() {
         return None;
     }
-    let story = Story::of(shown).filter(|_| shown.incident().is_none())?;
+    let story = WrittenStory::of(shown).filter(|_| shown.incident().is_none())?;
     let first_move = redirect::own_moves(recording).next()?;
 
     // A playground that has played on past its ending is a free run. A move there may come after a wait.
@@ -68,8 +72,17 @@ pub fn what_if(shown: &Shown) -> Option<Rc<WhatIf>> {
     Some(shown.caches.what_if.get_or_compute(key, || WhatIf::of(recording, &story, first_move)))
 }
 
+/// The what-if, if the pane *What changed* is open. It is at the first difference and at the ending, unless a card is.
+pub fn explained_what_if(shown: &Shown) -> Option<Rc<WhatIf>> {
+    let what_if = what_if(shown)?;
+    let event = shown.playback.event;
+    let is_difference = what_if.first_difference.as_ref().is_some_and(|difference| difference.event == event);
+    let has_room = shown.is_watched() && !shown.has_card() && shown.compared_fork().is_none();
+    (has_room && (is_difference || event == what_if.ends_at)).then_some(what_if)
+}
+
 impl WhatIf {
-    fn of(recording: &Recording, story: &Story<'_>, first_move: u32) -> WhatIf {
+    fn of(recording: &Recording, story: &WrittenStory<'_>, first_move: u32) -> WhatIf {
         let moves: Vec<u32> = redirect::own_moves(recording).collect();
         let last_move = moves.last().copied().unwrap_or(first_move);
         let runs = PlayedRuns::of(recording, story.ends_at, last_move);
@@ -95,6 +108,7 @@ impl WhatIf {
             ends_at,
             conclusion,
             rows,
+            story: OnceCell::new(),
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The key steps of a what-if: the story's before the first move, the moves, and what comes of them.
 
-use super::story::Story;
+use super::story::WrittenStory;
 use crate::faults::Fault;
 use crate::model::{IndicationKind, Map};
 use crate::scene::run_view::key_steps::{KeyStep, key_steps};
@@ -25,7 +25,7 @@ const MAX_MESSAGE_CHARS: usize = 24;
 
 pub(super) fn steps(
     recording: &Recording,
-    story: &Story<'_>,
+    story: &WrittenStory<'_>,
     moves: &[u32],
     difference: Option<u32>,
     ends_at: u32,

@@ -12,29 +12,29 @@ use crate::trace::Branch;
 const NO_MOVES: &str = "You haven’t made any moves in this run.";
 
 /// An experiment or a built-in scenario, as it was written.
-pub(super) struct Story<'a> {
+pub(super) struct WrittenStory<'a> {
     pub starts_at: u32,
     pub ends_at: u32,
     pub landmarks: &'a [Annotation],
 }
 
-impl Story<'_> {
+impl WrittenStory<'_> {
     /// The story of the shown run, unless its settings have been changed.
-    pub(super) fn of(shown: &Shown) -> Option<Story<'_>> {
+    pub(super) fn of(shown: &Shown) -> Option<WrittenStory<'_>> {
         if !is_open_to_what_ifs(shown) {
             return None;
         }
         let recording = shown.recording();
         if let Some(experiment) = experiment::current(shown) {
             let landmarks = &experiment.scenario.landmarks;
-            let story = Story { starts_at: experiment.starts_at, ends_at: experiment.ends_at, landmarks };
+            let story = WrittenStory { starts_at: experiment.starts_at, ends_at: experiment.ends_at, landmarks };
             return follows_plan(recording, &experiment.plan).then_some(story);
         }
 
         let shipped = shown.run.shipped.as_ref().filter(|shipped| follows_plan(recording, &shipped.plan))?;
         let listed = listed_scenario(shown.run.entry.card.id, shipped.id)?;
         let starts_at = recording.algorithm().view_spec().scenario(shipped.id).starts_at;
-        Some(Story { starts_at, ends_at: listed.ends_at(), landmarks: &listed.declared.landmarks })
+        Some(WrittenStory { starts_at, ends_at: listed.ends_at(), landmarks: &listed.declared.landmarks })
     }
 }
 

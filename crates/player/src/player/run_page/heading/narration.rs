@@ -131,8 +131,8 @@ pub(crate) fn what_if_text(shown: &Shown, event: u32) -> Option<(String, String)
         let (step, _) = live_text(shown, event);
         return Some((what_if.conclusion.clone(), if step == what_if.conclusion { String::new() } else { step }));
     }
-    let step = what_if.first_difference.as_ref().filter(|it| it.event == event).map(|_| shown.narration(event))?;
-    Some((step.headline, step.reason))
+    let difference = what_if.first_difference.as_ref()?;
+    (difference.event == event).then(|| (shown.narration(event).headline, difference.reason.clone()))
 }
 
 /// The scenario whose annotations and landmarks apply at this step. They may draw on the whole system and on what

@@ -17,7 +17,6 @@ use crate::player::run_page::heading::narration::watched_text_at;
 use crate::player::run_page::story::{Story, story};
 use crate::player::shown::Shown;
 use crate::sim::EventKind;
-use crate::trace::Recording;
 
 /// A playground pauses for good at this event, so that its link still opens quickly.
 pub(crate) const LAST_LIVE_EVENT: u32 = 100_000;
@@ -57,11 +56,7 @@ fn gap(shown: &Shown) -> Option<u64> {
 
 fn gap_after(shown: &Shown, event: u32) -> Option<u64> {
     let recording = shown.recording();
-    let time_in = |run: &Recording| run.row(event + 1).map(|row| row.at);
-
-    // A what-if may redirect a request next, which the world itself doesn't know about.
-    let in_story = || time_in(story(shown)?.rehearsal.as_ref()?);
-    let next = time_in(recording).or_else(in_story).or_else(|| recording.head().next_event_time())?;
+    let next = recording.row(event + 1).map(|row| row.at).or_else(|| recording.next_event_time())?;
     Some(next.since(time_of(recording, event)).max(min_gap(shown)))
 }
 

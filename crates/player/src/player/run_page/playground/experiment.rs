@@ -163,9 +163,9 @@ impl Experiment {
     }
 }
 
-/// A link holds only its run. If that is the run of an experiment, this makes it one again.
+/// A link holds only its run. If that began as an experiment, this makes it one again.
 pub(super) fn recognize(player: &mut Player) {
-    if current(player).is_some() || !player.recording().decisions().is_empty() {
+    if current(player).is_some() {
         return;
     }
     let section = player.playground_section();

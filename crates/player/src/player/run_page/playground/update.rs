@@ -15,6 +15,7 @@ use crate::player::message::{ActMessage, PlayButton, PlayMessage, PlaybackMessag
 use crate::player::run_page::heading::narration::is_violated_at;
 use crate::player::run_page::playground::buttons::target;
 use crate::player::run_page::story::story;
+use crate::player::what_if::redirect::own_moves;
 use crate::scene::input::scene_input::Selection;
 use crate::sim::World;
 
@@ -83,9 +84,6 @@ pub(crate) fn intercept(player: &mut Player, message: &PlayerInput) -> bool {
         PlayerInput::Act(ActMessage::Quick(QuickAction::Kill)) if is_unaimed => {
             press(player, PlayButton::Crash);
         }
-        PlayerInput::Act(ActMessage::Quick(QuickAction::Isolate)) if is_unaimed => {
-            press(player, PlayButton::PartitionOrHeal);
-        }
         PlayerInput::Act(ActMessage::Quick(QuickAction::Request)) if is_unaimed => {
             press(player, PlayButton::MainRequest);
         }
@@ -137,16 +135,17 @@ pub(crate) fn follow(player: &mut Player, tells_step: bool) {
     }
 }
 
-/// Cuts the recording back to the last event that the user has seen, made, or forked from.
+/// Cuts the recording back to the last event that the user has seen, made, or forked from. A what-if's
+/// redirected requests still come later.
 fn discard_lookahead(player: &mut Player) {
     let (recording, branch) = (player.recording(), player.run.branch);
     let forks = player.run.branches.list().iter().filter_map(|other| other.parent);
     let last_fork = forks.filter(|(parent, _)| *parent == branch).map(|(_, event)| event).max();
-    let last_move = recording.decisions().last().map(|decision| decision.after + 1);
+    let last_move = own_moves(recording).next_back();
     let own_start = player.run.branches.get(branch).parent.map(|(_, event)| event);
     let edge = player.playback.event.max(last_fork.max(last_move).max(own_start).unwrap_or(0));
     if edge < recording.last() {
-        *player.recording_mut() = recording.truncated_with(edge, []);
+        *player.recording_mut() = recording.truncated_with(edge, recording.decisions().iter().cloned());
         player.clear_caches();
         (player.causality.pinned, player.causality.cut) = (None, None);
         if matches!(player.selection.selection, Selection::Event(_) | Selection::Message(_)) {

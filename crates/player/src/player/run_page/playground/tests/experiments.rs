@@ -134,14 +134,16 @@ fn a_protocol_that_runs_once_can_run_again_after_an_experiment() {
 }
 
 #[test]
-fn a_move_drops_the_rest_of_the_script_and_undo_brings_it_back() {
+fn a_move_keeps_the_rest_of_the_script_and_undo_brings_the_story_back() {
     let mut player = trying("retry-storm", 0);
     let script_length = player.recording().plan().script.len();
     run_frame(&mut player);
     play(&mut player, PlayMessage::Press(PlayButton::PartitionOrHeal));
-    assert!(player.recording().plan().script.len() < script_length && experiment::scripted(&player).is_none());
-    assert!(notice(&player).starts_with("You took over"), "{}", notice(&player));
-    assert_eq!(reopened(&player).world().digest(), player.world().digest());
+    assert!(player.recording().plan().script.len() == script_length && experiment::scripted(&player).is_none());
+    let other = reopened(&player);
+    assert_eq!(other.world().digest(), player.world().digest());
+    let conclusion = |player: &Player| crate::player::what_if::what_if(player).map(|it| it.conclusion.clone());
+    assert!(conclusion(&other).is_some() && conclusion(&other) == conclusion(&player), "its link is a what-if too");
 
     player.handle(BranchMessage::Undo);
     watch_to_ending(&mut player);
@@ -157,7 +159,7 @@ fn a_move_in_the_past_of_an_experiment_makes_a_fork_that_its_link_keeps() {
     player.handle(PlaybackMessage::Step(400));
     let other = reopened(&player);
     assert_eq!((other.run.branch, other.world().digest()), (1, player.world().digest()));
-    assert!(other.recording().plan().script.len() < other.run.branches.get(0).recording.plan().script.len());
+    assert_eq!(other.recording().plan().script, other.run.branches.get(0).recording.plan().script);
 }
 
 #[test]
