@@ -146,8 +146,8 @@ impl Component for App {
         session.drawer = Some(Drawer::default());
         let (embed, tool, route) = (Embed::from_address(), address::named_tool(), address::named_route());
         session.view.reduces_motion = browser::prefers_reduced_motion();
-        // The Steps tool is there to go through every event.
-        session.view.skips_routine = tool != Some(Tool::Steps);
+        // The Steps tool is there to go through every event, and a bare frame has no room for the switch.
+        session.view.skips_routine = tool != Some(Tool::Steps) && embed.is_none_or(|embed| embed.views.is_none());
         if !run.is_empty() {
             session.run.is_placeholder = true;
             session.handle(address::open_message(run));

@@ -12,7 +12,7 @@ before(async () => (site = await start()));
 after(() => site?.close());
 
 const says = (page, words) => page.locator("h1", { hasText: words }).waitFor();
-const foot = (page) => page.locator(".challenge-foot");
+const foot = (page) => page.locator(".bar");
 const terms = (page) => page.getByRole("group", { name: "Rules of the challenge" });
 
 /** Presses a button without a pointer. */

@@ -118,11 +118,11 @@ test("the drawer is beside or under the picture, and a notice covers neither it,
   await context.close();
 });
 
-test("a scenario that disables rules keeps its title, and the drawer changes neither that, the top bar, nor the narration", async () => {
+test("a scenario that disables rules keeps its question, and the drawer changes neither that, the top bar, nor the narration", async () => {
   const { page, context, faults } = await open(site, LAPTOP);
   await orrery(page, "load", { algorithm: "retry-storm", scenario: "short-outage" });
   await press(page, "ArrowRight");
-  assert.match(await page.locator(".title-line").textContent(), /One client and a short outage · with 5 rules disabled/);
+  assert.match(await page.locator(".title-line").textContent(), /Does the server catch up after the pause\? · with 5 rules disabled/);
 
   await orrery(page, "load", { algorithm: "raft", scenario: "deposed-leader" });
   await press(page, "Home", "ArrowRight");

@@ -217,7 +217,7 @@ test("on a phone the reason for a long answer leaves the buttons of time free", 
   const { page, context } = await visit({ width: 390, height: 844, path: "/#question=hotstuff/two-blocks/1" });
   await page.locator("button#answer-1").click();
   const reason = await page.locator(".reason summary").boundingBox();
-  const last = await page.locator(".foot .go:visible").last().boundingBox();
-  assert.ok(last.x + last.width <= reason.x && reason.x + reason.width <= 390, `${last.x + last.width} > ${reason.x}`);
+  const buttons = await page.locator(".bar-playback").boundingBox();
+  assert.ok(reason.y + reason.height <= buttons.y && reason.x + reason.width <= 390, JSON.stringify({ reason, buttons }));
   await context.close();
 });

@@ -50,7 +50,7 @@ for (const [device, width, height] of [["phone", 390, 844], ["tablet", 820, 1100
     for (let number = 1; number <= 5; number++) {
       await page.getByRole("heading", { name: new RegExp(`^Step ${number} of 5`) }).waitFor();
       await painted(page);
-      const [step, text, foot] = await Promise.all([page.locator(".program-step"), editor(page), page.locator(".watch-foot")].map((part) => part.boundingBox()));
+      const [step, text, foot] = await Promise.all([page.locator(".program-step"), editor(page), page.locator(".bar")].map((part) => part.boundingBox()));
       assert.ok(step.y >= 0 && step.y < 100 && text.y + 150 < Math.min(foot.y, height), `step ${number}: ${step.y}, ${text.y}`);
       assert.equal(await overflow(page), 0);
       if (number < 5) await button(page, "Next").click();

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { open, openTool, orrery, painted, press, reload, start } from "./harness.mjs";
+import { open, openTool, orrery, painted, press, reloadedBy, start } from "./harness.mjs";
 import { clickButton, playgroundPath, speedMenu, splitNetwork } from "./live.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
@@ -139,7 +139,7 @@ test("a frame on the scrubber marks the part of the run that the Timeline shows"
 test("the speed is remembered, and so is one that an earlier release stored for a playground", async () => {
   const { page, context } = await openPaused("raft");
   const afterReload = async () => {
-    await reload(page);
+    await reloadedBy(page, () => page.reload());
     await clickButton(page, "Forward one step");
     return speedMenu(page).locator("option:checked").textContent();
   };

@@ -215,7 +215,7 @@ test("on a phone, a guide's menu changes the theme and closes, and its tabs fit 
   await teach.press("Escape");
   assert.equal(await teach.count(), 0);
   const tops = await page.locator(".hub > a").evaluateAll((tabs) => tabs.map((tab) => tab.offsetTop));
-  assert.deepEqual(tops, Array(5).fill(tops[0]));
+  assert.deepEqual(tops, Array(4).fill(tops[0]));
 });
 
 test("a guide is its algorithm's hub, with tabs, an experiment, and a first scenario, lesson, and challenge", async (t) => {
@@ -226,7 +226,7 @@ test("a guide is its algorithm's hub, with tabs, an experiment, and a first scen
   const opening = await page.locator("#opening").getByRole("img", { name: /^The end of the run\. B, the new leader/ }).boundingBox();
   assert.ok(opening.y + opening.height <= 657, "the first experiment is on the first screen");
   for (const [name, text] of [
-    [/^Watch Two leaders at once 1 of \d+ scenarios/, "Two leaders at once"],
+    [/^Watch Two leaders at once 1 of \d+ scenarios/, "There are two leaders. Which write will survive?"],
     [/^Take Raft.* 33-minute lesson/, "a log that everyone follows"],
     [/^Try Create two leaders/, "Create two leaders at the same time."],
   ]) {

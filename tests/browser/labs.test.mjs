@@ -63,7 +63,7 @@ test("a partition is understood on a dark phone, and Back returns from a way on"
   for (const key of ["ArrowLeft", "Enter"]) await press(page, key);
   await page.locator(".late").getByText("You chose step 21.").waitFor();
   assert.deepEqual(await axe(page), []);
-  await page.getByRole("button", { name: "Enable the rule" }).click();
+  await page.getByRole("button", { name: "Enable the rule", exact: true }).click();
   await page.waitForFunction(() => localStorage.getItem("orrery.labs") === String((1 << 8) | (1 << 10)));
   assert.deepEqual(await faults(), []);
   await context.close();

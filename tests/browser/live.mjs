@@ -51,7 +51,10 @@ export const headline = (page) => page.locator(".ask h1").textContent();
 
 export const isRunning = (page) => page.getByRole("button", { name: "Pause", exact: true }).isVisible();
 
-export const chips = (page) => page.locator(".fault-chips button > span").allTextContents();
+export const chips = (page) => page.locator(".fault-chips button:not(.is-verdict) > span").allTextContents();
+
+/** The chips that name a violation or a broken assumption. */
+export const verdicts = (page) => page.locator(".fault-chips .is-verdict > span").allTextContents();
 
 /** The state table as a screen reader gets it: for each process, its cells by the first word of their heading. */
 export function stateTable(page) {

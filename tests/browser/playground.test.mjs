@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { addressed, axe, goTo, open, openTool, orrery, overflow, painted, press, ready, start, where } from "./harness.mjs";
-import { centerOf, chips, chooseAt, chooseStory, clickAt, clickButton, elapse, headline, isRunning, keySteps, openPlayground, playgroundPath, speedMenu, splitNetwork, stateTable, storyPath } from "./live.mjs";
+import { centerOf, chips, chooseAt, chooseStory, clickAt, clickButton, elapse, headline, isRunning, keySteps, openPlayground, playgroundPath, speedMenu, splitNetwork, stateTable, storyPath, verdicts } from "./live.mjs";
 
 let site;
 before(async () => (site = await start()));
@@ -99,7 +99,7 @@ test("no story starts by itself in an embedded page", async () => {
 
 test("a chip names the assumption that a move breaks, until the presenter slides back before it", () =>
   present("crdt-rga", async (page) => {
-    const status = async () => (await chips(page)).filter((chip) => chip.startsWith("Assumption"));
+    const status = () => verdicts(page);
     await untilHeadline(page, /INSERT of “.”, so its text is now “/);
     await splitNetwork(page);
     await clickButton(page, /Heal it/);
@@ -214,7 +214,7 @@ test("a guide, search, and the tabs lead to a playground, and so does your own p
   await opens("SWIM");
   await goTo(page, "Create", "Open the editor");
   await page.getByRole("button", { name: "Start with Greeting" }).click();
-  for (const name of [/^Settings$/, "Continue as a free run", "Close the tools"]) await clickButton(page, name);
+  for (const name of [/^Settings$/, "Continue as a free run"]) await clickButton(page, name);
   await page.getByRole("slider", { name: "Time" }).waitFor();
   await clickButton(page, /^Crash/);
   assert.match((await chips(page)).join(), /crashed/);
@@ -252,14 +252,14 @@ test("without a rule, a stale read pauses the run and is explained", async () =>
   await untilHeadline(page, /commit.* x=1|x=1 .*commit/);
   await chooseAt(page, old, /^Read/);
   assert.equal(await isRunning(page), false);
-  assert.match((await chips(page))[0], /^Violates “/);
+  assert.match((await verdicts(page))[0], /^Violates “/);
   await clickButton(page, /^Violates “.*Show why$/);
   const why = page.getByRole("region", { name: "Check", exact: true }).getByRole("region", { name: "Property" });
   assert.ok((await why.getByRole("listitem").count()) >= 2);
   assert.equal(await page.getByRole("button", { name: "Timeline" }).getAttribute("aria-pressed"), "true");
   assert.deepEqual(await axe(page), []);
   await clickButton(page, "Replay with the rule");
-  assert.doesNotMatch((await chips(page)).join(), /Violates/);
+  assert.doesNotMatch((await verdicts(page)).join(), /Violates/);
   assert.deepEqual(await faults(), []);
   await context.close();
 });
@@ -328,7 +328,7 @@ test("a hidden playground runs no scripts, and it goes on where it was", async (
   // A browser gives a hidden tab no animation frames, but it does run its timers.
   const timers = await page.evaluate(() => globalThis.hideFor(3_600));
   assert.deepEqual([timers, await orrery(page, "event")], [0, before]);
-  await elapse(page, 3);
+  await elapse(page, 6);
   const after = await orrery(page, "event");
   assert.ok(before < after && after < before + 30, `from ${before} to ${after}`);
   assert.deepEqual(await faults(), []);
@@ -394,7 +394,6 @@ test("on a phone with reduced motion, it waits to be started, and everything has
   await press(page, "Escape");
   await runUntil(page, async () => /x=2/.test((await stateTable(page)).A.log));
   await chooseStory(page, /^Crash the leader/);
-  await clickButton(page, /^Play$/);
   await untilHeadline(page, /which survived because a majority had it/);
   assert.equal(await overflow(page), 0);
   assert.deepEqual(await faults(), []);

@@ -41,7 +41,7 @@ test("a dropped recording opens at its broken rule, which leads to its evidence 
   const link = alarm.getByRole("link", { name: "Watch this mistake in a scenario" });
   await page.goto(await link.evaluate(({ href }) => href));
   await ready(page);
-  assert.match(await page.locator(".title-line").textContent(), /without the rule/);
+  assert.match(await page.locator(".title-line").textContent(), /with a rule disabled/);
   assert.deepEqual(await faults(), []);
   await context.close();
 });

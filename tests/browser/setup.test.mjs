@@ -54,8 +54,10 @@ test("a rule that is switched off is named, and what it protects can break", asy
   await orrery(page, "load", { algorithm: "raft", scenario: "half-majority" });
   await press(page, "End");
   assert.match((await propertyStatuses(page)).join(), /violated/);
-  const chip = page.getByRole("button", { name: /^Majority quorums off/ });
-  await chip.waitFor();
+  const chip = page.getByRole("button", { name: /^Majority quorums off/, includeHidden: true });
+  await page.locator(".fault-chips summary", { hasText: /^\+\d$/ }).click();
+  assert.ok(await chip.isVisible());
+  await press(page, "Escape");
   await press(page, "s");
   await unfold(page, "More rules and options1 off");
   const rule = settings(page).getByRole("switch", { name: "Majority quorums" });

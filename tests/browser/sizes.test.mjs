@@ -214,7 +214,7 @@ test("in a narrow window, the drawer's tabs are visible, and a broken rule leave
       await painted(page);
       assert.ok((await overflow(page)) <= 0, `${scenario.scenario} at ${width}`);
       const [title, tools] = [await page.locator(".title-line").boundingBox(), await page.locator(".tools-button").boundingBox()];
-      assert.match(await page.locator(".title-line").innerText(), /without the rule/);
+      assert.match(await page.locator(".title-line").innerText(), /with a rule disabled/);
       assert.ok(tools.y + tools.height <= title.y && tools.x + tools.width <= width, `${scenario.scenario} at ${width}`);
       assert.ok(title.x + title.width <= width, `${scenario.scenario} at ${width}`);
     }

@@ -99,7 +99,7 @@ test("a lecture is built in its editor, saved as a PDF, and presented", async ()
     const bar = await page.locator(".room-foot progress").boundingBox();
     assert.equal(bar.y + bar.height, 657);
     assert.equal(await page.locator(".top:visible").count(), 0);
-    if (shown === ".is-playground .bar") await page.locator(shown).getByRole("button", { name: "Pause" }).waitFor();
+    if (shown === ".is-playground .bar") await page.locator(shown).getByRole("list", { name: "Key steps" }).waitFor();
   }
   while (!(await page.locator(".room-slide").isVisible())) await press(page, "PageDown");
   const last = await page.locator(".room-slide li").last().boundingBox();

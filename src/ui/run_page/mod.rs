@@ -145,7 +145,8 @@ pub fn question_parts(session: &Session, dispatch: &Callback<Input>) -> WatchPar
         return WatchParts { heading: heading(shown, &text, html! {}, dispatch), footer, ..WatchParts::default() };
     };
     let text = question_heading(session, &question);
-    let is_news = question.phase == Phase::Told || is_playhead_away_from(shown, &question);
+    let is_about_cut = session.speaks_aside && session.causality.cut.is_some();
+    let is_news = !is_about_cut && (question.phase == Phase::Told || is_playhead_away_from(shown, &question));
     WatchParts {
         heading: heading(shown, &text, html! {}, dispatch),
         beside: Some(answers::answer_list(shown, &question, dispatch)),

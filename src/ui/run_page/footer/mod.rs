@@ -37,12 +37,6 @@ pub fn bar(session: &Session, buttons: HostButtons, dispatch: &Callback<Input>) 
     let can_undo = session.can_undo() && session.offers_moves();
     html! {
         <footer class="foot bar">
-            // The Tab key gets from a question's answers to what follows them first. The style sheet has the visible order.
-            <div class="bar-buttons">
-                <div class="bar-last">{ buttons.last }</div>
-                { playback::buttons(session, dispatch) }
-                if has_moves { { moves::buttons(session, dispatch) } }
-            </div>
             <div class="bar-track">
                 { small_button("Replay", GlyphKind::IconTurn, on_click_send(dispatch, PlaybackMessage::Replay)) }
                 { track::track(session.calm_run(), dispatch) }
@@ -50,6 +44,12 @@ pub fn bar(session: &Session, buttons: HostButtons, dispatch: &Callback<Input>) 
                     { buttons.extras }
                     if can_undo { { small_button("Undo", GlyphKind::IconBack, on_click_send(dispatch, BranchMessage::Undo)) } }
                 </div>
+            </div>
+            // The Tab key goes from the host's extras straight to its last button, which the style sheet moves to the end.
+            <div class="bar-buttons">
+                <div class="bar-last">{ buttons.last }</div>
+                { playback::buttons(session, dispatch) }
+                if has_moves { { moves::buttons(session, dispatch) } }
             </div>
         </footer>
     }

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::player::Player;
 use crate::player::run_page::overlay::chips::{
-    Chip, ChipGroup, ChipKind, chips as fault_chips, fitted, setting_chips, verdict_chip, view_chips,
+    Chip, ChipGroup, ChipKind, assumption_chip, chips as fault_chips, fitted, setting_chips, view_chips, violation_chip,
 };
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::text::{Font, FontTable, FontWeight, TextMeasure};
@@ -26,13 +26,18 @@ const ICON_WIDTH: f32 = 20.0;
 pub fn chip_bar(player: &Player, dispatch: &Callback<Input>) -> Html {
     let mut chips = view_chips(player, player.calm_run().picture());
     // One process can't know what is wrong elsewhere.
-    if player.lens.process.is_none() {
-        chips.extend(verdict_chip(player));
-        if player.recording().plan().recorded.is_none() {
-            chips.extend(fault_chips(player));
-        }
+    let sees_all = player.lens.process.is_none();
+    if sees_all {
+        chips.extend(violation_chip(player));
+    }
+    if sees_all && player.recording().plan().recorded.is_none() {
+        chips.extend(fault_chips(player));
     }
     chips.extend(setting_chips(player.calm_run()));
+    // This one can't end anything, so it's the first to be folded away.
+    if sees_all {
+        chips.extend(assumption_chip(player));
+    }
     html! { if !chips.is_empty() { <ChipBar {chips} dispatch={dispatch.clone()} /> } }
 }
 
@@ -112,7 +117,8 @@ impl ChipBar {
 
 fn row(Props { chips, dispatch }: &Props, bar: ChipBar) -> Html {
     let class_of = |chip: &Chip| match chip.kind {
-        ChipKind::Broken | ChipKind::Rule | ChipKind::Verdict => "fault-chip is-broken",
+        ChipKind::Broken | ChipKind::Rule => "fault-chip is-broken",
+        ChipKind::Verdict => "fault-chip is-broken is-verdict",
         ChipKind::Degraded => "fault-chip is-degraded",
         ChipKind::Setting => "fault-chip",
     };

@@ -41,7 +41,9 @@ pub struct WatchView {
 
 /// The question of a story. Any other run has what the person has changed, or else its title.
 pub(crate) fn context_line(shown: &Shown) -> String {
-    let story = shown.run.shipped.as_ref().and_then(|shipped| explore::story(shown.run.entry.card.id, shipped.id));
+    // A title that the user has given the run takes the question's place.
+    let shipped = shown.run.shipped.as_ref().filter(|shipped| shipped.title == shown.run.title);
+    let story = shipped.and_then(|shipped| explore::story(shown.run.entry.card.id, shipped.id));
     if let Some(story) = story.filter(|story| !story.question.is_empty()) {
         return story.question.to_owned();
     }

@@ -125,17 +125,20 @@ pub fn chips(shown: &Shown) -> Vec<Chip> {
     chips
 }
 
-/// The property that the run has violated, or else the assumption that the user's moves have broken.
-pub fn verdict_chip(shown: &Shown) -> Option<Chip> {
-    if let Some(property) = violated_property(shown) {
-        return Some(Chip {
-            label: format!("Violates “{}”", property_label(&shown.world(), property, None)),
-            remedy: "Show why".to_owned(),
-            icon: GlyphKind::Violation,
-            kind: ChipKind::Verdict,
-            message: PlayerInput::ShowWhy(property),
-        });
-    }
+/// The property that the run has violated.
+pub fn violation_chip(shown: &Shown) -> Option<Chip> {
+    let property = violated_property(shown)?;
+    Some(Chip {
+        label: format!("Violates “{}”", property_label(&shown.world(), property, None)),
+        remedy: "Show why".to_owned(),
+        icon: GlyphKind::Violation,
+        kind: ChipKind::Verdict,
+        message: PlayerInput::ShowWhy(property),
+    })
+}
+
+/// The assumption that the user's moves have broken.
+pub fn assumption_chip(shown: &Shown) -> Option<Chip> {
     let assumed = shown.is_changed().then(|| broken_assumption(shown))??;
     Some(Chip {
         label: format!("Assumption “{assumed}” doesn’t hold"),

@@ -158,7 +158,11 @@ pub fn current_heading(player: &Player, task: Option<String>, view: Option<Watch
         (Some(sentence), _) => [algorithm_heading(shown), sentence, String::new()],
         (None, Some(view)) => {
             let Heading { headline, detail, .. } = Heading::of_run(player, &view);
-            [figure_title(shown, &view.context_line), headline, detail]
+            // Away from the page, a picture needs its run's title too.
+            let subject = shown.subject();
+            let title =
+                if view.context_line == subject { subject } else { format!("{subject} · {}", view.context_line) };
+            [figure_title(shown, &title), headline, detail]
         }
         (None, None) => step_heading(shown, shown.playback.event),
     }

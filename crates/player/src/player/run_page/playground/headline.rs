@@ -33,9 +33,13 @@ const LOOKBACK: u32 = 300;
 
 /// What is being played: the question of a story, or else a free run.
 pub fn title(shown: &Shown) -> String {
-    let free_run =
-        || format!("Free run with {}", counted(shown.recording().plan().processes.into(), "process", "processes"));
-    experiment::current_question(shown).unwrap_or_else(free_run)
+    let section = shown.playground_section();
+    match experiment::current_question(shown) {
+        Some(question) => question,
+        // Without experiments, it's up to the user to answer the playground's question.
+        None if section.experiments.is_empty() && !section.question.is_empty() => section.question.clone(),
+        None => format!("Free run with {}", counted(shown.recording().plan().processes.into(), "process", "processes")),
+    }
 }
 
 /// The headline and the second line.
@@ -87,8 +91,8 @@ fn opening(shown: &Shown) -> (String, String) {
         None if has_usual_settings(shown) => &section.setting,
         None => "",
     };
-    let text = [situation, shown.card().purpose, shown.card().name].into_iter().find(|text| !text.is_empty());
-    split_explanation(text.unwrap_or_default(), false)
+    let text = [situation, shown.card().purpose].into_iter().find(|text| !text.is_empty());
+    split_explanation(text.unwrap_or("Nothing has happened yet."), false)
 }
 
 /// Whether the run has the rules and the parameters that the playground's setting describes.
