@@ -143,7 +143,7 @@ test("the speed is remembered, and so is one that an earlier release stored for 
     await clickButton(page, "Forward one step");
     return speedMenu(page).locator("option:checked").textContent();
   };
-  await page.evaluate(() => localStorage.setItem("orrery.speed.raft", "5000"));
+  await page.evaluate(() => localStorage.setItem("orrery.speed.raft", "8000"));
   assert.equal(await afterReload(), "½×");
   await speedMenu(page).selectOption({ label: "2×" });
   assert.equal(await afterReload(), "2×");

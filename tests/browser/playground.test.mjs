@@ -167,8 +167,7 @@ test("the class partitions Raft, writes to the old leader, heals the network, an
     await untilHeadline(page, /x=1 is overwritten/);
     assert.doesNotMatch((await stateTable(page))[old].log.split(", was")[0], /x=1/);
 
-    const [from, to] = [await centerOf(page, 0), await centerOf(page, 1)];
-    await clickAt(page, { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 });
+    await chooseAt(page, "A", "Link A–B");
     await clickButton(page, "Slow down 3×");
     assert.equal(await headline(page), "The link between A and B is now 3× slower.");
     assert.deepEqual(await chips(page), ["A–B slow"]);

@@ -13,7 +13,7 @@ const headline = (page) => page.getByRole("heading", { level: 1 }).textContent()
 test("the list of events is a list, tells every event in words and leads there", async () => {
   const { page, context, faults } = await open(site);
   const { event } = await where(page);
-  const rows = page.getByRole("list", { name: "Steps" }).getByRole("listitem");
+  const rows = page.getByRole("list", { name: "Steps", exact: true }).getByRole("listitem");
   const told = await rows.locator("button").allTextContents();
   assert.equal(told.length, 3);
   assert.equal(await rows.locator("[aria-current=step]").count(), 1);

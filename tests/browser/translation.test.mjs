@@ -103,6 +103,7 @@ test("the narration is translated without its names, and a step leaves other tra
   const translate = await translator(page, "wrapping");
   const text = (selector) => page.locator(selector).allTextContents();
   await orrery(page, "seek", 6);
+  await page.getByRole("checkbox", { name: "Skip routine" }).uncheck();
   await painted(page);
   const [[headline], names, code] = await Promise.all(["h1", "h1 b", ".code code"].map(text));
   assert.ok(names.length > 0 && code.length > 0);

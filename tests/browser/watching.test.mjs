@@ -25,20 +25,23 @@ async function watch(options = {}) {
 const SCRIPTED = { path: "/?view=watch#question=raft/cold-start/1" };
 
 const says = (page, words) => page.locator("h1", { hasText: words }).waitFor();
+const asks = (page) => page.locator(".title-line", { hasText: STORY.question }).waitFor();
 
 test("play stops at what matters, and a crash shows what comes of it", async () => {
   const { page, context, faults } = await watch();
-  await says(page, STORY.question);
-  await press(page, " ");
+  await asks(page);
+  await press(page, "Shift+ArrowRight");
   await says(page, TIMEOUT);
-  await press(page, " ");
+  await press(page, "Shift+ArrowRight");
   await says(page, ELECTED);
   // The second process of the list, by key.
   await press(page, "ArrowDown", "ArrowDown");
   const choices = page.getByRole("dialog", { name: "B" });
   assert.match(await choices.textContent(), /If B crashes, 2 incoming messages will be lost/);
   await choices.getByRole("button", { name: /^Crash B/ }).click();
-  await says(page, "E has taken over from B as the leader.");
+  await page.getByRole("region", { name: "What changed" }).getByText("Original run").waitFor();
+  await page.locator(".story button").last().click();
+  await says(page, /E .*leader/);
   await page.getByRole("button", { name: "Show the original run" }).waitFor();
   await page.getByRole("button", { name: "Undo" }).click();
   await says(page, ELECTED);
@@ -48,7 +51,7 @@ test("play stops at what matters, and a crash shows what comes of it", async () 
 
 test("a link shows a friend the same view, run and step", async () => {
   const { page, context, faults } = await watch();
-  await press(page, " ");
+  await press(page, "Shift+ArrowRight");
   await says(page, TIMEOUT);
   await page.locator(".top").getByRole("button", { name: "Share" }).click();
   const link = await page.locator(".share textarea").first().inputValue();
@@ -64,7 +67,7 @@ test("a link shows a friend the same view, run and step", async () => {
 
 test("a frame of another page holds the run with its sentence and nothing to leave by", async () => {
   const { page, context, faults } = await watch({ width: 800, height: 500, path: "/?embed=1&view=watch#question=raft/cold-start/1" });
-  await says(page, STORY.question);
+  await asks(page);
   assert.ok(!(await page.locator(".top").isVisible()) && (await page.locator(".foot").isVisible()));
   assert.equal(await overflow(page), 0);
   assert.deepEqual(await faults(), []);
@@ -88,7 +91,7 @@ test("the wheel goes a step at each notch, and the pseudocode stands beside the 
 
 test("on a phone everything has its room, and a popover opens as a sheet", async () => {
   const { page, context, faults } = await watch({ width: 390, height: 844 });
-  await press(page, " ");
+  await press(page, "Shift+ArrowRight");
   await says(page, TIMEOUT);
   assert.equal(await overflow(page), 0);
   await press(page, "ArrowDown");
@@ -100,7 +103,7 @@ test("on a phone everything has its room, and a popover opens as a sheet", async
 
 test("the second line explains its terms, and says what is at stake in a scenario's crash", async () => {
   const { page, context, faults } = await watch(SCRIPTED);
-  await says(page, STORY.question);
+  await asks(page);
   await orrery(page, "seek", 7);
   const term = page.locator(".second-line dfn", { hasText: "majority" });
   const meaning = () => term.evaluate((term) => getComputedStyle(term, "::after").content);
@@ -132,7 +135,7 @@ test("before its event a question waits, and each step has its own sentence", as
 
 test("a violation, a ring, a crowd, and every algorithm each have a headline and fit the window", async () => {
   const { page, context, faults } = await watch(SCRIPTED);
-  await says(page, STORY.question);
+  await asks(page);
   const check = async (algorithm, scenario, event, headline) => {
     await orrery(page, "load", { algorithm, scenario });
     await orrery(page, "seek", event);

@@ -51,7 +51,7 @@ test("the footer of a playground fits beside the editor", async () => {
   const { page, context, faults } = await exclusion({ width: 1280 });
   await write(page, readFileSync(join(TOP, "docs/parts.md"), "utf8").match(/```orr\n(.*?)```/s)[1]);
   await button(page, "Open the playground");
-  assert.equal(await heading(page), "Can the server keep up with a burst?");
+  assert.match(await page.locator(".title-line").textContent(), /Free run with \d processes/);
   assert.equal(await overflow(page), 0);
   assert.deepEqual(await faults(), []);
   await context.close();

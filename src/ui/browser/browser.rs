@@ -278,7 +278,8 @@ pub fn consumes_key(element: Option<Element>, key: &str) -> bool {
         "select" => key.len() == 1 || key.starts_with("Arrow"),
         "input" => match kind.as_str() {
             "range" => key.starts_with("Arrow") || key.starts_with("Page") || key == "Home" || key == "End",
-            "checkbox" | "radio" => key == " " || key.starts_with("Arrow"),
+            "checkbox" => key == " ",
+            "radio" => key == " " || key.starts_with("Arrow"),
             _ => true,
         },
         "button" | "a" | "summary" => key == "Enter" || key == " ",

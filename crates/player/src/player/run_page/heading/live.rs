@@ -14,7 +14,11 @@ pub fn is_news(shown: &Shown, event: u32) -> bool {
 /// The latest safety property that has been violated, or else a liveness property that the run has ended without.
 pub fn violated_property(shown: &Shown) -> Option<u8> {
     let world = shown.world();
-    world.violations().last().map(|violation| violation.property).or_else(|| Some(unreached_property(&world)?.0))
+    let Some(latest) = world.violations().last() else { return Some(unreached_property(&world)?.0) };
+
+    // If one event violates several properties, the narration tells of the first.
+    let told = world.violations().iter().find(|violation| violation.event == latest.event)?;
+    Some(told.property)
 }
 
 /// The headline and the second line for this event. They depend on no later event.
