@@ -222,7 +222,7 @@ fn a_step_after_a_violation_recalls_it() {
     };
     let (after, before) = (text_at(7), text_at(2));
     assert!(after.contains("An earlier step violated “"), "{after}");
-    assert!(after.contains("for a lost one (with a rule disabled)"), "{after}");
+    assert!(after.contains("still hold? (with a rule disabled)"), "{after}");
     assert!(!before.contains("violated"), "{before}");
 }
 
