@@ -201,7 +201,7 @@ pub fn install_watching() {
     crate::player::tools::enable_links();
     sheets::adopt_styles(embedded_text!("static/watch.css"));
     sheets::adopt_styles(embedded_text!("static/cards.css"));
-    sheets::adopt_styles(embedded_text!("static/what-changed.css"));
+    sheets::adopt_styles(embedded_text!("static/side-pane.css"));
     WATCHING.install(watching().or(Some(PLAIN_WATCHING)));
 }
 

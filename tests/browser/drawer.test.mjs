@@ -128,11 +128,10 @@ test("a scenario that disables rules keeps its question, and the drawer changes 
   await press(page, "Home", "ArrowRight");
   const header = async () => ({
     boxes: await page.$$eval(".top > button, .places a, .top-end button", (all) => all.map((one) => one.getBoundingClientRect().toJSON())),
-    texts: await page.locator(".title-line, .ask h1, .second-line").allTextContents(),
+    texts: await page.locator(".title-line, .ask h1").allTextContents(),
   });
   const withDrawer = await header();
   assert.match(withDrawer.texts[1], /RequestVote/);
-  assert.notEqual(withDrawer.texts[2], "");
   await click(page, "Tools");
   assert.deepEqual(await header(), withDrawer);
   assert.deepEqual(await faults(), []);

@@ -101,21 +101,28 @@ test("on a phone everything has its room, and a popover opens as a sheet", async
   await context.close();
 });
 
-test("the second line explains its terms, and says what is at stake in a scenario's crash", async () => {
+test("Why? explains a step and its terms, and says what is at stake in a scenario's crash", async () => {
   const { page, context, faults } = await watch(SCRIPTED);
   await asks(page);
   await orrery(page, "seek", 7);
-  const term = page.locator(".second-line dfn", { hasText: "majority" });
+  const [button, why] = ["button", "region"].map((role) => page.getByRole(role, { name: "Why?" }));
+  assert.equal(await why.count(), 0);
+  await button.click();
+  assert.match(await why.getByRole("list").textContent(), /leader/);
+  const term = why.locator("dfn", { hasText: "majority" });
   const meaning = () => term.evaluate((term) => getComputedStyle(term, "::after").content);
   await term.click();
   assert.match(await meaning(), /More than half of the processes/);
   await press(page, "Escape");
-  assert.equal(await meaning(), "none");
+  assert.equal(await why.count(), 0);
   assert.match(await page.getByRole("table", { name: "State of the processes" }).getByRole("row").nth(2).textContent(), /^Bleader.*3 of 5/);
 
   await orrery(page, "load", { algorithm: "two-phase-commit", scenario: "both-voted-yes" });
   await orrery(page, "seek", 5);
-  await narrates(page, "Both have voted yes, so they are in doubt");
+  await button.press("Enter");
+  await why.getByText(/in doubt/).first().waitFor();
+  await why.getByRole("button", { name: "Close" }).click();
+  assert.ok(await button.evaluate((button) => button === document.activeElement && button.ariaExpanded === "false"));
   assert.deepEqual(await faults(), []);
   await context.close();
 });

@@ -7,6 +7,7 @@ use orrery_atlas::catalog;
 use orrery_atlas::catalog::listing::Listing;
 use orrery_cli::command::run_words;
 use orrery_language::program_run::scenarios::ListedScenario;
+use orrery_player::player::run_page::heading::lines::split_explanation;
 use orrery_sim::sim::setting_label::setting_labels;
 use orrery_sim::sim::{DynAlgorithm, Plan};
 
@@ -15,6 +16,8 @@ use crate::mistake::{Mistake, Mistakes, unknown};
 const MAX_HEADLINE_CHARS: usize = 60;
 const MAX_ENDING_CHARS: usize = 90;
 const MAX_ANNOTATION_CHARS: usize = 170;
+/// A story shows the first sentence of its situation, and of the annotation at each landmark, as its headline.
+const MAX_SENTENCE_CHARS: usize = 100;
 /// The greatest number of events in a scenario that is watched step by step, unless it states a number.
 const MAX_WATCHED_EVENTS: u32 = 400;
 
@@ -81,6 +84,15 @@ fn check_scenario(scenario: &'static ListedScenario, mistakes: &mut Mistakes) {
             mistakes.add(usize::from(annotation.line), problem);
         }
     }
+    let is_headline = |event: u32| event < scenario.ends_at() && declared.landmarks.iter().any(|it| it.event == event);
+    let at_landmarks = declared.annotations.iter().filter(|annotation| is_headline(annotation.event));
+    for (line, text) in at_landmarks.map(|it| (usize::from(it.line), &it.text)).chain([(line, &declared.situation)]) {
+        let count = split_explanation(text, false).0.chars().count();
+        if count > MAX_SENTENCE_CHARS {
+            let fix = format!("split it, because a headline can have only {MAX_SENTENCE_CHARS}");
+            mistakes.add(line, format!("the first sentence of this text has {count} characters; {fix}"));
+        }
+    }
     if declared.stated_events().is_none() && scenario.builtin().events > MAX_WATCHED_EVENTS {
         let fix = "shorten it with a \"run\" line, or add \"open as charts\"";
         mistakes.add(line, format!("this scenario has more than {MAX_WATCHED_EVENTS} events; {fix}"));
@@ -89,11 +101,23 @@ fn check_scenario(scenario: &'static ListedScenario, mistakes: &mut Mistakes) {
 
 #[cfg(test)]
 mod tests {
-    use orrery_atlas::catalog::listing::listed_program;
+    use orrery_atlas::catalog::listing::{listed_program, listed_scenario};
     use orrery_language::program_run::scenarios::ListedProgram;
     use orrery_sim::sim::ViewSpec;
 
     use super::*;
+
+    #[test]
+    fn every_story_has_one_short_sentence_for_each_step() {
+        for entry in catalog::ALL {
+            let mut mistakes = Mistakes::default();
+            for scenario in (entry.scenarios)() {
+                check_scenario(listed_scenario(entry.card.id, scenario.id).unwrap(), &mut mistakes);
+            }
+            let problems: Vec<_> = mistakes.into_sorted().into_iter().map(|it| (it.line, it.problem)).collect();
+            assert_eq!(problems, [], "{}", entry.card.id);
+        }
+    }
 
     #[test]
     fn names_that_are_left_over_from_another_entry_are_refused() {

@@ -93,7 +93,10 @@ fn a_card_or_a_split_pauses_the_run_and_closing_it_resumes_only_a_run_that_was_p
                 player.handle(open.clone());
                 assert!(!player.playback.playing, "{open:?}");
                 player.handle(close.clone());
-                assert_eq!(player.playback.playing, was_playing, "{close:?}");
+
+                // After a move, a story plays on to show what comes of it.
+                let is_what_if = close == SplitMessage::Apply.into() && !player.is_live();
+                assert_eq!(player.playback.playing, was_playing || is_what_if, "{close:?}");
             }
         }
     }

@@ -1,7 +1,7 @@
 //! One clock plays every story: it holds at the key steps, and pauses at the ending.
 
 use orrery_atlas::catalog;
-use orrery_player::player::message::{Drawer, PlayButton, PlayMessage, PlaybackMessage, RunMessage};
+use orrery_player::player::message::{Drawer, PlayButton, PlayMessage, PlaybackMessage, RunMessage, SplitMessage};
 use orrery_player::player::run_page::footer::stories::{next_story, story_list};
 use orrery_player::player::run_page::heading::lines::Heading;
 use orrery_player::player::run_page::heading::narration::is_violated_at;
@@ -79,6 +79,15 @@ fn every_story_holds_at_each_key_step_for_its_words_and_pauses_at_its_ending() {
             let place = format!("{} {}", entry.card.id, listed.scenario);
             player.handle(listed.message(entry.card.id, player.is_live()));
             let (start, steps) = (player.playback.event, key_steps(&player));
+            let declared = &catalog::listing::listed_scenario(entry.card.id, &listed.scenario).unwrap().declared;
+            if declared.opens_as_charts && listed.experiment.is_none() {
+                // The session shows these as charts, so the player mustn't record them to their end.
+                assert!(player.recording().len() < 1_000 && what_if(&player).is_none(), "{place}");
+                continue;
+            }
+            let mut landmarks = declared.landmarks.iter().map(|landmark| landmark.event);
+            let end = steps[steps.len() - 1];
+            assert!(landmarks.all(|event| event <= start || event > end || steps.contains(&event)), "{place}");
 
             // No frame goes past a hold, so long frames see every one of them.
             let mut told = Vec::new();
@@ -98,16 +107,19 @@ fn every_story_holds_at_each_key_step_for_its_words_and_pauses_at_its_ending() {
                         title[0] == listed.question && headline != listed.question,
                         "{place}: {title:?} {headline}"
                     );
-                    let is_about_event = event == start || headline == player.narration(event).headline;
-                    assert!(is_about_event, "{place} at {event}: {headline}");
+                    let step = player.narration(event).headline;
+                    let written = match declared.annotation_at(event).filter(|_| !declared.landmarks.is_empty()) {
+                        _ if event == start => &declared.situation,
+                        annotation => annotation.unwrap_or(&step),
+                    };
+                    assert!(written.starts_with(&headline), "{place} at {event}: {headline}");
                     told.push(event);
                 }
                 run_frame(&mut player, 20 * SECOND);
             }
             told.push(player.playback.event);
             assert_eq!(told, [&[start], &steps[..]].concat(), "{place}");
-            let ending = catalog::listing::listed_scenario(entry.card.id, &listed.scenario).unwrap();
-            assert_eq!(heading(&player).headline, ending.declared.ending, "{place}");
+            assert_eq!(heading(&player).headline, declared.ending, "{place}");
             count += 1;
         }
     }
@@ -167,6 +179,41 @@ fn after_a_random_move_each_first_story_pauses_at_its_first_difference_and_ends_
         ended_count += u32::from(!player.playback.playing);
     }
     assert_eq!(ended_count as usize, catalog::loaded().len());
+}
+
+#[test]
+fn why_goes_back_to_the_step_of_the_sentence_and_only_then_is_its_explanation_announced() {
+    for mut player in both_kinds() {
+        let step = key_steps(&player)[0];
+        while player.playback.event <= step {
+            run_frame(&mut player, FRAME);
+        }
+        let told = heading(&player);
+        assert_eq!(told.brief.map(|brief| (brief.event, brief.past_time.is_some())), Some((step, true)));
+        assert_eq!(told.announcement(&player), told.headline);
+
+        player.handle(PlaybackMessage::Explain(Some(step)));
+        assert!(player.shows_why() && !player.playback.playing && player.playback.event == step);
+        let explained = heading(&player);
+        assert_eq!((&explained.headline, explained.brief.unwrap().past_time), (&told.headline, None));
+        assert!(explained.announcement(&player).contains(&player.narration(step).headline));
+
+        // The pane stays open from step to step.
+        player.handle(PlaybackMessage::Step(1));
+        assert!(player.shows_why());
+        player.handle(PlaybackMessage::Explain(None));
+        assert!(!player.shows_why() && player.playback.event > step);
+    }
+}
+
+#[test]
+fn a_paused_story_plays_on_once_a_split_is_confirmed() {
+    for mut player in both_kinds() {
+        player.handle(PlaybackMessage::Step(3));
+        player.handle(PlayerInput::Split(SplitMessage::Toggle));
+        player.handle(PlayerInput::Split(SplitMessage::Apply));
+        assert!(player.playback.playing && what_if(&player).is_some());
+    }
 }
 
 #[test]

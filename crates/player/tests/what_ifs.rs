@@ -2,7 +2,8 @@
 
 use orrery_atlas::catalog;
 use orrery_player::player::message::{
-    ActMessage, BranchMessage, CompareMessage, LensMessage, PlayMessage, PlaybackMessage, RunMessage, SetupMessage,
+    ActMessage, BranchMessage, CompareMessage, LensMessage, PlayMessage, PlaybackMessage, RunMessage, ScriptMessage,
+    SetupMessage,
 };
 use orrery_player::player::run::policy::Guidance;
 use orrery_player::player::run_page::picture::marks::{OwnerMarks, picture_options};
@@ -13,7 +14,7 @@ use orrery_scene::scene::run_view::options::Screen;
 use orrery_scene::scene::words::moves::moves_up_to;
 use orrery_scene::scene::words::narration::narration;
 use orrery_sim::faults::Fault;
-use orrery_sim::model::{IndicationKind, ProcessId, splitmix64};
+use orrery_sim::model::{IndicationKind, ProcessId, Time, splitmix64};
 use orrery_sim::sim::{Action, EventKind};
 use orrery_sim::trace::Recording;
 
@@ -165,6 +166,22 @@ fn other_settings_keep_the_redirection_without_counting_it_as_a_move() {
     run.record_to(100);
     let requests = run.rows(1, 99).filter(|(_, row)| row.kind == EventKind::Request);
     assert_eq!(requests.map(|(_, row)| row.process).collect::<Vec<_>>(), [A, C]);
+}
+
+#[test]
+fn a_redirected_request_survives_an_edit_of_the_script() {
+    for edit in [ScriptMessage::Keep, ScriptMessage::At { cue: 1, at: Time(45_000) }] {
+        let mut player = scenario("raft", "leader-crashes");
+        drop_first_write_to_b(&mut player);
+        let end = what_if(&player).unwrap().ends_at;
+        go_to(&mut player, end);
+        player.handle(PlayerInput::Script(edit));
+
+        let mut run = player.recording().clone();
+        run.record_to(100);
+        let requests = run.rows(1, 99).filter(|(_, row)| row.kind == EventKind::Request);
+        assert_eq!(requests.map(|(_, row)| row.process).collect::<Vec<_>>(), [A, C]);
+    }
 }
 
 #[test]

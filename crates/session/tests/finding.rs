@@ -189,5 +189,5 @@ fn without_narration_a_notice_says_that_a_change_made_a_fork() {
     session.handle(QuestionMessage::ShowTools(false));
     let end = session.story_end();
     session.handle(orrery_player::player::message::PlaybackMessage::Seek(end));
-    assert!(session.watch_view().expect("it is watched").sentence.starts_with("E is now the leader."));
+    assert!(session.watch_view().expect("it is watched").sentence.starts_with("This time, E ends up as the leader"));
 }

@@ -37,12 +37,12 @@ fn shift_and_an_arrow_go_from_one_key_event_to_the_next() {
     session.view.reduces_motion = true;
     let events = session.recording().len();
     press(&mut session, &["Home"]);
-    let stops = [(); 6].map(|()| step_after(&mut session, &["Shift+ArrowRight"]));
+    let stops = [(); 4].map(|()| step_after(&mut session, &["Shift+ArrowRight"]));
     assert!(stops.is_sorted_by(|earlier, later| earlier < later), "{stops:?}");
-    assert!(stops[4] < events, "key events of the scenario were skipped");
+    assert!(stops[3] < events, "key events of the scenario were skipped");
 
     let back = step_after(&mut session, &["Shift+ArrowLeft", "Shift+ArrowLeft"]);
-    assert_eq!(back, stops[3]);
+    assert_eq!(back, stops[1]);
     assert!(session.recording().row(back).is_some_and(|row| row.is_interesting()));
 }
 

@@ -121,6 +121,13 @@ fn watch(algorithm: &str, scenario: &str) -> Session {
     session
 }
 
+/// The same run as the user's own, without a story to compare a move with. `what_ifs.rs` in the player tests stories.
+fn watch_own_run(algorithm: &str, scenario: &str) -> Session {
+    let mut session = watch(algorithm, scenario);
+    session.player.run.shipped = None;
+    session
+}
+
 fn headline(session: &Session) -> String {
     session.watch_view().expect("the run is watched").sentence
 }
@@ -214,7 +221,7 @@ fn every_headline_after_a_move_is_true_and_about_that_move() {
     for (index, (entry, scenario)) in (0..).zip(sample("verdicts", |scenario| scenario.plan.processes <= 12)) {
         let mut dice = Dice::new(index);
         for sort in 0..if plays_all() { 12 } else { 6 } {
-            let mut session = watch(entry.card.id, scenario.id);
+            let mut session = watch_own_run(entry.card.id, scenario.id);
             let end = *story_milestones(&session).last().expect("every run has key events");
             session.handle(PlaybackMessage::Seek(1 + dice.below(end as usize) as u32));
             // Half of the moves are followed by a request, which may run into the fault.
@@ -236,7 +243,7 @@ fn every_headline_after_a_move_is_true_and_about_that_move() {
 fn a_write_to_a_stale_leader_is_followed_until_it_is_overwritten() {
     let [a, b] = [0, 1].map(ProcessId);
     let write = |process, argument| ActMessage::Action(Action::Request { process, offer: 0, argument });
-    let mut session = watch("raft", "cold-start");
+    let mut session = watch_own_run("raft", "cold-start");
     session.handle(PlaybackMessage::Seek(59));
     change_and_play(&mut session, ActMessage::Action(Action::Fault(Fault::Isolate { group: vec![a, b] })));
     assert!(headline(&session).ends_with(" is now a leader too, and B hasn’t stepped down."), "{}", headline(&session));
@@ -252,7 +259,7 @@ fn a_write_to_a_stale_leader_is_followed_until_it_is_overwritten() {
 
 #[test]
 fn a_lost_disk_is_told_with_what_was_on_it() {
-    let (mut session, process) = (watch("raft", "cold-start"), ProcessId(3));
+    let (mut session, process) = (watch_own_run("raft", "cold-start"), ProcessId(3));
     session.handle(PlaybackMessage::Seek(story("raft", "cold-start").expect("it has a story").ends_at));
     fault(&mut session, Fault::Crash { process });
     change_and_play(&mut session, ActMessage::Action(Action::Fault(Fault::NewDisk { process })));
@@ -264,7 +271,7 @@ fn a_lost_disk_is_told_with_what_was_on_it() {
 #[test]
 fn a_client_that_reads_something_else_is_named() {
     let scenario = (orrery_atlas::catalog::find("sequential-consistency").expect("it ships").scenarios)()[0].id;
-    let mut session = watch("sequential-consistency", scenario);
+    let mut session = watch_own_run("sequential-consistency", scenario);
     session.handle(PlaybackMessage::Step(2));
     let sent = session.recording().sent_between(2, 2).filter_map(|serial| session.recording().message(serial));
     let message = sent.last().expect("the sequencer broadcasts the write").id;
@@ -276,7 +283,7 @@ fn a_client_that_reads_something_else_is_named() {
 
 #[test]
 fn nothing_about_the_changed_run_follows_the_sentence_about_the_original() {
-    let mut session = watch("paxos", "two-proposers");
+    let mut session = watch_own_run("paxos", "two-proposers");
     session.handle(PlaybackMessage::Seek(7));
     let sent = session.recording().sent_between(7, 7).filter_map(|serial| session.recording().message(serial));
     let message = sent.last().expect("A promises").id;
@@ -291,7 +298,7 @@ fn nothing_about_the_changed_run_follows_the_sentence_about_the_original() {
 fn a_second_proposer_is_played_until_it_has_decided() {
     let scenarios = (orrery_atlas::catalog::find("paxos").expect("it ships").scenarios)();
     let scenario = scenarios.iter().find(|scenario| scenario.title.starts_with("One proposer")).expect("it ships");
-    let mut session = watch("paxos", scenario.id);
+    let mut session = watch_own_run("paxos", scenario.id);
     session.handle(PlaybackMessage::Step(5));
     let choices = choices_for(&mut session, Selection::Process(ProcessId(4)));
     let propose = choices.into_iter().find(|choice| choice.name.starts_with("Propose")).expect("E can propose");
@@ -304,7 +311,7 @@ fn a_second_proposer_is_played_until_it_has_decided() {
 
 #[test]
 fn a_run_that_keeps_trying_is_not_said_to_fail_forever() {
-    let mut session = watch("raft", "cold-start");
+    let mut session = watch_own_run("raft", "cold-start");
     session.handle(PlaybackMessage::Seek(1));
     for process in [0, 2].map(ProcessId) {
         fault(&mut session, Fault::Crash { process });

@@ -111,10 +111,12 @@ fn what_is_touched_can_be_broken_and_the_run_goes_on_from_there() {
     session.handle(crash.message.clone());
     assert_eq!(session.watch_view().expect("it is watched").sentence, "You crash B.");
     play(&mut session);
+    assert_eq!(session.watch_view().expect("it is watched").sentence, "E times out and sends RequestVote for term 2.");
+    play(&mut session);
     assert!(session.playback.event > 8 && session.can_undo());
     let view = session.watch_view().expect("it is watched");
     assert_eq!(view.context_line, story("raft", "cold-start").expect("it has a story").question);
-    assert_eq!(view.sentence, "E has taken over from B as the leader.");
+    assert_eq!(view.sentence, "This time, E ends up as the leader instead of B.");
     assert_eq!(
         view.original.map(|original| (original.branch, original.label)),
         Some((0, "Show the original run".to_owned()))
@@ -126,6 +128,7 @@ fn what_is_touched_can_be_broken_and_the_run_goes_on_from_there() {
 #[test]
 fn a_duplicate_is_followed_to_its_arrival() {
     let mut session = opened("raft", "cold-start");
+    session.player.run.shipped = None;
     session.handle(PlaybackMessage::Seek(7));
     let heartbeat = session.recording().row(7).expect("it is recorded").first_sent;
     session.handle(SelectionMessage::Select(Selection::Message(heartbeat)));
@@ -251,12 +254,14 @@ fn what_a_crash_would_lose_is_crossed_out_before_and_the_crash_stays_in_view_aft
     assert_eq!(picture(&session).items.iter().filter(is_cross).count(), 2);
     session.handle(crash.message);
     play(&mut session);
+    play(&mut session);
     assert!(session.playback.event > 25 && picture(&session).label(HitTarget::Event(8)).is_some());
 }
 
 #[test]
 fn a_leader_that_the_others_have_yet_to_hear_of_is_no_failed_election() {
     let mut session = opened("raft", "cold-start");
+    session.player.run.shipped = None;
     session.handle(PlaybackMessage::Seek(1));
     let message = session.recording().message(2).expect("B asks D").id;
     session.handle(ActMessage::Action(Action::Fault(Fault::Drop { message })));

@@ -6,7 +6,7 @@ use super::WatchParts;
 use super::footer::bar;
 use super::footer::stories::story_buttons;
 use super::overlay::chips::chip_bar;
-use super::overlay::what_changed::what_changed;
+use super::overlay::side_pane;
 use crate::player::run_page::heading::lines::Heading;
 use crate::player::run_page::playground::headline;
 use crate::session::{Input, Session};
@@ -20,9 +20,9 @@ pub fn playground_parts(session: &Session, dispatch: &Callback<Input>) -> WatchP
     WatchParts {
         heading: hub::run_heading(session, &text, html! {}, dispatch),
         chips: chip_bar(session, dispatch),
-        overlay: what_changed(session, dispatch),
+        overlay: side_pane(session, &text, dispatch),
         footer: bar(session, story_buttons(session, dispatch), dispatch),
-        announcement: if headline::is_news(session) { text.spoken() } else { String::new() },
+        announcement: if headline::is_news(session) { text.announcement(session) } else { String::new() },
         ..WatchParts::default()
     }
 }

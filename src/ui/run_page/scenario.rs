@@ -26,9 +26,9 @@ pub fn run_parts(session: &Session, view: &WatchView, dispatch: &Callback<Input>
         heading: hub::run_heading(session, &text, title_extras(view, dispatch), dispatch),
         chips: chip_bar(session, dispatch),
         beside: None,
-        overlay: overlay(session, view, dispatch),
+        overlay: overlay(session, view, &text, dispatch),
         footer: bar(session, story_buttons(session, dispatch), dispatch),
-        announcement: if session.speaks_aside { session.feedback.spoken.clone() } else { text.spoken() },
+        announcement: if session.speaks_aside { session.feedback.spoken.clone() } else { text.announcement(session) },
     }
 }
 

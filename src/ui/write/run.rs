@@ -38,7 +38,7 @@ pub fn watch_parts(session: &Session, dispatch: &Callback<Input>) -> Option<Watc
     if let Some(write_heading) = &view.heading {
         let mut text = match &write_heading.sentence {
             Some(sentences) => Heading::of_sentences(sentences),
-            None => Heading::of_run(session, &run),
+            None => Heading { brief: None, ..Heading::of_run(session, &run) },
         };
         if !view.is_choosing_program
             && let Some(unsent) = unsent_explanation(session)

@@ -84,6 +84,8 @@ pub struct View {
     pub speed: usize,
     /// Whether *Skip routine* is on.
     pub skips_routine: bool,
+    /// Whether the user has opened *Why?*.
+    pub explains: bool,
     /// Whether the user prefers reduced motion, so that nothing plays unless they click *Play*.
     pub reduces_motion: bool,
     pub panel: Panel,
@@ -113,6 +115,7 @@ impl Default for View {
             looks: ViewOptions::default(),
             speed: DEFAULT_SPEED_INDEX,
             skips_routine: false,
+            explains: false,
             reduces_motion: false,
             panel: Panel::default(),
             picture: ExportOptions::default(),

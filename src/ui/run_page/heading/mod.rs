@@ -1,7 +1,8 @@
-//! The heading of the run page: the title line, the headline, and the second line.
+//! The heading of the run page: the title line, the headline, and either *Why?* or a second line.
 
 pub mod answers;
 pub mod terms;
+pub mod why;
 
 use std::ops::{Range, RangeInclusive};
 
@@ -12,8 +13,6 @@ use yew::prelude::*;
 use crate::player::Shown;
 use crate::player::message::{Panel, PanelMessage};
 use crate::player::run_page::heading::lines::Heading;
-use crate::player::run_page::heading::narration;
-use crate::player::run_page::playground::headline;
 use crate::scene::draw::theme::Hue;
 use crate::session::Input;
 use crate::ui::tools;
@@ -42,13 +41,10 @@ pub fn heading(shown: &Shown, heading: &Heading, extra: Html, dispatch: &Callbac
 
 /// The heading with a title line of the caller's own.
 pub fn heading_under(title: Html, shown: &Shown, heading: &Heading, dispatch: &Callback<Input>) -> Html {
-    let tools = tools::watching().filter(|_| shown.view.presenting.is_none());
-    let terms = tools.map(|tools| (tools.glossary_terms)(shown, &heading.detail, dispatch)).unwrap_or_default();
-
     // A playground marks the process that its sentence is about.
     let live = shown.live.as_ref().filter(|_| shown.is_live());
     let told_name = live.and_then(|live| Some(shown.names().of(live.told.as_ref()?.process?).to_string()));
-    let is_resting = if live.is_some() { headline::is_resting(shown) } else { narration::is_resting(shown) };
+    let is_resting = heading.brief.is_some_and(|brief| brief.past_time.is_some());
     let names = shown.bold_names();
 
     // A sentence about a step shares the picture's colors. A playground's opening isn't about one.
@@ -56,17 +52,27 @@ pub fn heading_under(title: Html, shown: &Shown, heading: &Heading, dispatch: &C
     let colors =
         tools::watching().filter(|_| is_about_step).map(|tools| (tools.colored_words)(shown)).unwrap_or_default();
     html! {
-        <div id={HEADING_ID} class="ask">
+        <div id={HEADING_ID} class={classes!("ask", heading.brief.map(|_| "is-brief"))}>
             { title }
-            <h1 class={(is_resting && shown.playback.playing).then_some("is-resting")}>
-                if let Some(is_correct) = heading.verdict {
-                    <span class={if is_correct { "verdict is-correct" } else { "verdict" }}>{ heading.verdict_text() }</span>{ " " }
-                }
-                { colored(&colors, &heading.headline, &|text| marked(&names, text, &Terms::new(), told_name.as_deref())) }
-            </h1>
-            <p class="second-line">{ marked(&names, &heading.detail, &terms, None) }</p>
+            <div class="sentence">
+                <h1 class={is_resting.then_some("is-resting")}>
+                    if let Some(is_correct) = heading.verdict {
+                        <span class={if is_correct { "verdict is-correct" } else { "verdict" }}>{ heading.verdict_text() }</span>{ " " }
+                    }
+                    { colored(&colors, &heading.headline, &|text| marked(&names, text, &Terms::new(), told_name.as_deref())) }
+                </h1>
+                if let Some(brief) = heading.brief { { why::button(shown, brief, dispatch) } }
+            </div>
+            if heading.brief.is_none() { <p class="second-line">{ with_terms(shown, &heading.detail, dispatch) }</p> }
         </div>
     }
+}
+
+/// A text with the names of processes in bold, and with the glossary's terms explained.
+fn with_terms(shown: &Shown, text: &str, dispatch: &Callback<Input>) -> Html {
+    let tools = tools::watching().filter(|_| shown.view.presenting.is_none());
+    let terms = tools.map(|tools| (tools.glossary_terms)(shown, text, dispatch)).unwrap_or_default();
+    marked(&shown.bold_names(), text, &terms, None)
 }
 
 /// A text in which these words have their colors. `write` turns each piece into HTML.

@@ -4,28 +4,44 @@ pub mod chips;
 mod late;
 pub mod pair;
 pub mod vote;
-pub mod what_changed;
+mod what_changed;
 
 use yew::prelude::*;
 
 use crate::lab::LabKind;
 use crate::player::Shown;
+use crate::player::run_page::heading::lines::Heading;
 use crate::player::run_page::heading::narration::{WatchView, next_run};
 use crate::player::run_page::overlay::summary::SummaryView;
 use crate::session::{Input, LabMessage, Session};
+use crate::ui::run_page::heading::why::explanation;
 use crate::ui::widgets::buttons::on_click_send;
 
 /// The elements over the picture: the summary, and "When was it too late?"
-pub(super) fn overlay(session: &Session, view: &WatchView, dispatch: &Callback<Input>) -> Html {
+pub(super) fn overlay(session: &Session, view: &WatchView, heading: &Heading, dispatch: &Callback<Input>) -> Html {
     html! {
         <>
-            { what_changed::what_changed(session, dispatch) }
+            { side_pane(session, heading, dispatch) }
             if let Some(summary) = &view.summary { { self::summary(session, summary, dispatch) } }
             if let Some(too_late_view) = session.workspace.labs.too_late_view(session) {
                 <late::TooLateStrip key="late" view={too_late_view} is_in_lecture={session.workspace.lectures.lecture_progress().is_some()}
                     is_presenting={session.view.presenting.is_some()} dispatch={dispatch.clone()} />
             }
         </>
+    }
+}
+
+/// The pane beside the picture, with *Why?* and with what a move has changed.
+pub(super) fn side_pane(shown: &Shown, heading: &Heading, dispatch: &Callback<Input>) -> Html {
+    let (why, changes) = (explanation(shown, heading, dispatch), what_changed::what_changed(shown, dispatch));
+    html! {
+        if why.is_some() || changes.is_some() {
+            // It can take the focus, so that the keyboard can scroll it.
+            <div class="docked side-pane" role="group" aria-label="Explanation" tabindex="0">
+                { why.unwrap_or_default() }
+                { changes.unwrap_or_default() }
+            </div>
+        }
     }
 }
 

@@ -9,24 +9,27 @@ use crate::session::Input;
 use crate::ui::run_page::heading::with_plain_names;
 use crate::ui::widgets::buttons::on_click_send;
 
-pub fn what_changed(shown: &Shown, dispatch: &Callback<Input>) -> Html {
-    let Some(what_if) = explained_what_if(shown) else { return html! {} };
+pub(super) fn what_changed(shown: &Shown, dispatch: &Callback<Input>) -> Option<Html> {
+    let what_if = explained_what_if(shown)?;
     let event = shown.playback.event;
     let difference = what_if.first_difference.as_ref().filter(|difference| difference.event == event);
     let is_ending = event == what_if.ends_at;
 
-    html! {
-        // It can take the focus, so that the keyboard can scroll it.
-        <section class="docked what-changed" aria-label="What changed" tabindex="0">
+    Some(html! {
+        <section class="what-changed" aria-label="What changed">
             <h2>{ "What changed" }</h2>
-            if let Some(difference) = difference { { both_sentences(difference) } }
+            if let Some(difference) = difference {
+                { both_sentences(difference) }
+                // *Why?* has the same reason.
+                if !shown.shows_why() && !difference.reason.is_empty() { <p>{ with_plain_names(&difference.reason) }</p> }
+            }
             if is_ending { { ending(&what_if) } }
             <div class="what-changed-actions">
                 <button type="button" onclick={on_click_send(dispatch, CompareMessage::WithStory)}>{ "Show both runs" }</button>
                 <button type="button" onclick={on_click_send(dispatch, BranchMessage::BackToStory)}>{ "Back to the story" }</button>
             </div>
         </section>
-    }
+    })
 }
 
 fn both_sentences(difference: &Difference) -> Html {

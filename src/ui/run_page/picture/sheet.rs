@@ -227,7 +227,7 @@ impl PictureCanvas {
             return (tools.draw_frame)(shown, &input, views, &options, size);
         }
         // Only a laptop has room for the table beside the pane.
-        options.hides_table |= screen != Screen::Laptop && explained_what_if(shown).is_some();
+        options.hides_table |= screen != Screen::Laptop && (shown.shows_why() || explained_what_if(shown).is_some());
         options.has_switch = shown.has_picture_switch();
         options.has_zoom_control = shown.has_side_switch();
         // On a laptop, that switch moves under an open card, so that the legend keeps its room.

@@ -164,5 +164,6 @@ fn finish_with(player: &mut Player, faults: Vec<Fault>) {
     let actions: Vec<Action> = faults.into_iter().map(Action::Fault).collect();
     if player.selection.split.is_some() && act_together(player, &actions).is_ok() {
         player.selection.split = None;
+        player.selection.resumes |= player.should_play_on_after_move();
     }
 }

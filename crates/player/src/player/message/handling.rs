@@ -97,6 +97,7 @@ fn playback_row(message: &PlaybackMessage) -> Handling {
         | PlaybackMessage::NextInteresting
         | PlaybackMessage::PreviousInteresting
         | PlaybackMessage::PlayStep(_)
+        | PlaybackMessage::Explain(_)
         | PlaybackMessage::Replay
         | PlaybackMessage::TogglePlay => MOVE,
     }

@@ -25,6 +25,8 @@ pub enum PlaybackMessage {
     SetSpeed(usize),
     /// Sets whether a single step passes over routine events.
     SkipRoutine(bool),
+    /// Pauses at this event and opens *Why?*, or else closes it.
+    Explain(Option<u32>),
 }
 
 /// Messages that open runs and change their plan.

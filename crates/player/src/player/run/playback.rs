@@ -5,6 +5,7 @@ use crate::player::lookup::first_interesting_event;
 use crate::player::message::PlaybackMessage;
 use crate::player::run::ahead::Lookahead;
 use crate::player::run_page::footer::stops::shown_story;
+use crate::player::run_page::heading::why::explain;
 use crate::player::run_page::playground::clock::{end_hold, hold_at_start, play_events};
 use crate::player::run_page::playground::headline::latest_news;
 use crate::player::run_page::playground::pace::SPEEDS;
@@ -59,6 +60,7 @@ impl Player {
             PlaybackMessage::Slower => self.set_speed(self.view.speed.saturating_sub(1)),
             PlaybackMessage::SetSpeed(speed) => self.set_speed(speed),
             PlaybackMessage::SkipRoutine(skips) => self.view.skips_routine = skips,
+            PlaybackMessage::Explain(event) => explain(self, event),
         }
     }
 
@@ -155,9 +157,9 @@ impl Player {
 
     /// Goes back to the start, with the user's moves, and plays from there.
     pub(crate) fn replay(&mut self) {
-        // A scenario that invites a move is recorded only up to that point.
-        if let Some(written) = shown_story(self) {
-            self.record_to(written.ends_at.saturating_add(1));
+        // A scenario that invites a move is recorded only up to that point. One that opens as charts has no last step.
+        if let Some(length) = shown_story(self).and_then(|written| written.ends_at.checked_add(1)) {
+            self.record_to(length);
         }
         // A story that has been played past its ending is a story again at its first event.
         self.seek(0);

@@ -13,6 +13,7 @@ use crate::player::interfere::fault_form::form_actions;
 use crate::player::message::{NewEntryForm, ScriptMessage};
 use crate::player::run::branches::TOO_MANY_FORKS;
 use crate::player::shown::Shown;
+use crate::player::what_if::redirect::without_redirections;
 use crate::scene::words::{script, sentence};
 use crate::sim::{Action, Plan, ScriptEntry, ScriptEntryStatus, flags};
 use crate::trace::Decision;
@@ -291,6 +292,7 @@ pub fn script_moments(shown: &Shown) -> Vec<(String, EventPattern)> {
 pub(crate) fn edit_script(player: &mut Player, edit: ScriptMessage) {
     let mut script = player.recording().plan().script.clone();
     let absorbs_decisions = edit == ScriptMessage::Keep;
+    let decisions = without_redirections(player.recording());
     let exists = |index: u32| (index as usize) < script.len();
     match edit {
         ScriptMessage::Move { cue: entry_index, .. }
@@ -322,8 +324,7 @@ pub(crate) fn edit_script(player: &mut Player, edit: ScriptMessage) {
             if recording.decisions().is_empty() {
                 return player.refuse("You haven't changed anything in this run.".to_owned());
             }
-            let entries: Vec<ScriptEntry> = recording
-                .decisions()
+            let entries: Vec<ScriptEntry> = decisions
                 .iter()
                 .map(|decision| {
                     let time = |event: u32| recording.row(event).map(|row| row.at);
@@ -338,8 +339,7 @@ pub(crate) fn edit_script(player: &mut Player, edit: ScriptMessage) {
             entries.into_iter().for_each(|entry| insert_script_entry(player, &mut script, entry));
         }
     }
-    let decisions = if absorbs_decisions { Vec::new() } else { player.recording().decisions().to_vec() };
-    replace_script(player, script, &decisions);
+    replace_script(player, script, if absorbs_decisions { &[] } else { &decisions });
 }
 
 fn replace_script(player: &mut Player, script: Vec<ScriptEntry>, decisions: &[Decision]) {

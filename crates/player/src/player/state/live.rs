@@ -6,7 +6,7 @@ use crate::program_run::scenarios::ProgramScenario;
 use crate::scene::run_view::news::Subject;
 use crate::scene::run_view::options::Motion;
 
-use crate::model::{IndicationKind, ProcessId, RoleStyle, Time};
+use crate::model::{IndicationKind, ProcessId, RoleStyle};
 use crate::player::run_page::story::Story;
 use crate::sim::{EventKind, Plan, World};
 
@@ -16,8 +16,8 @@ pub struct Live {
     pub position: Option<(usize, u32)>,
     /// The sentence in the headline, as long as it describes the picture.
     pub told: Option<Told>,
-    /// After that, the same sentence and the time at which it was true.
-    pub dated_headline: Option<(String, Time)>,
+    /// After that, the same sentence, which stays until there is another.
+    pub outdated: Option<Told>,
     pub experiment: Option<Experiment>,
     /// Whether the main request goes out as soon as a process accepts it.
     pub awaits_request: bool,
@@ -33,20 +33,11 @@ pub struct Told {
     pub event: u32,
     pub headline: String,
     pub detail: String,
-    /// Whether the second line is a scenario's annotation of the step.
-    pub is_remark: bool,
     pub subject: Subject,
     /// The process that is marked, both in the sentence and in the picture.
     pub process: Option<ProcessId>,
     /// The world right after the event.
     pub world: Rc<World>,
-}
-
-impl Told {
-    /// An annotation may be about any process, so after its own step it can be outdated while the headline is still true.
-    pub fn is_past_remark(&self, current_event: u32) -> bool {
-        self.is_remark && self.event < current_event
-    }
 }
 
 /// The pauses that the clock makes so that a sentence can be read. All times are real microseconds.

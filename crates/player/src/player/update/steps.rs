@@ -99,6 +99,13 @@ impl Player {
         }
     }
 
+    /// After a move in a story, the run plays on to show what comes of it.
+    pub(crate) fn should_play_on_after_move(&self) -> bool {
+        let event = self.playback.event;
+        let goes_by_hand = self.view.reduces_motion || self.open_tool() == Some(Tool::Steps);
+        !goes_by_hand && what_if(self).is_some_and(|it| event < it.ends_at && it.moves.contains(&event))
+    }
+
     /// Brings the playground and the view in step with a change. Here and below, `None` stands for a message of the owner.
     pub fn end_change(&mut self, old: Position, message: Option<&PlayerInput>) {
         self.follow_with_clock(&old, message);
@@ -107,13 +114,9 @@ impl Player {
             self.playback.playing |=
                 old.is_playing_live && message.is_some_and(|message| message.handling().changes_run);
 
-            // After a move in a story, the run plays on to show what comes of it.
             let is_move = matches!(message, Some(PlayerInput::Act(_) | PlayerInput::Play(PlayMessage::Press(_))));
-            let event = self.playback.event;
-            let is_what_if = || what_if(self).is_some_and(|it| event < it.ends_at && it.moves.contains(&event));
-            let goes_by_hand = self.view.reduces_motion || self.open_tool() == Some(Tool::Steps);
-            let plays_on = is_move && event != old.event && !goes_by_hand && self.is_live() && is_what_if();
-            self.playback.playing |= plays_on;
+            let has_moved = is_move && self.playback.event != old.event;
+            self.playback.playing |= has_moved && self.is_live() && self.should_play_on_after_move();
             let is_step = matches!(message, Some(PlayerInput::Playback(_) | PlayerInput::ShowWhy(_)));
             let tells_step = is_step && !self.playback.playing;
             self.follow_playground(tells_step);

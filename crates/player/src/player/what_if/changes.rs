@@ -3,8 +3,9 @@
 use super::ending::{LastStep, PlayedRuns};
 use super::outcomes::{Outcome, OutcomeKind, PlayedRun};
 use crate::model::compact_sort::compact_sort;
-use crate::model::{IndicationKind, ProcessId, RoleStyle};
+use crate::model::{IndicationKind, ProcessId};
 use crate::player::lookup::time_of;
+use crate::player::run_page::footer::ending::leaders_in;
 use crate::scene::input::incident::ClientCall;
 use crate::scene::words::generic::group_name;
 use crate::scene::words::narration::{narration, property_label, request_caption};
@@ -51,6 +52,14 @@ impl Finding {
     fn new(subject: Subject, name: String, [original, yours]: [String; 2], sentence: Option<String>) -> Finding {
         let row = Row { name, differs: original != yours, original, yours };
         Finding { subject, row, sentence, was_pending: false }
+    }
+
+    /// Says so in the cell of each run that only gets there after its ending, so the picture doesn't show it yet.
+    fn with_delays(mut self, is_later: [bool; 2]) -> Finding {
+        for (cell, is_later) in [&mut self.row.original, &mut self.row.yours].into_iter().zip(is_later) {
+            cell.push_str(if is_later { " (eventually)" } else { "" });
+        }
+        self
     }
 }
 
@@ -104,15 +113,16 @@ impl Endings<'_> {
         for (index, property) in (0..=u8::MAX).zip(worlds[1].algorithm().properties()) {
             let name = capital(property_label(&worlds[1], index, None));
             if property.kind == PropertyKind::Always {
-                let violated = [heads[0].has_violated(index), worlds[1].has_violated(index)];
+                let violated = heads.map(|head| head.has_violated(index));
+                let is_later = [0, 1].map(|side| violated[side] && !worlds[side].has_violated(index));
                 let sentence = match violated {
-                    [false, false] => continue,
-                    [false, true] => Some(format!("This time, “{name}” is violated.")),
-                    _ if heads[1].has_violated(index) => None,
-                    _ => Some(format!("This time, “{name}” isn’t violated.")),
+                    [false, true] if !is_later[1] => Some(format!("This time, “{name}” is violated.")),
+                    [false, _] => continue,
+                    [true, true] => None,
+                    [true, false] => Some(format!("This time, “{name}” isn’t violated.")),
                 };
                 let cells = violated.map(|is_violated| if is_violated { "violated" } else { "holds" }.to_owned());
-                findings.push(Finding::new(Subject::Violation, name, cells, sentence));
+                findings.push(Finding::new(Subject::Violation, name, cells, sentence).with_delays(is_later));
                 continue;
             }
 
@@ -186,14 +196,14 @@ impl Endings<'_> {
         });
         let name =
             if is_moved { capital(&request) } else { format!("{} at {}", capital(&request), names.of(call.process)) };
-        Some(Finding { was_pending, ..Finding::new(Subject::Client, name, cells, sentence) })
+        let is_later = [0, 1].map(|side| {
+            answers[side].flatten().is_some() && calls[side].is_some_and(|call| call.end > Some(self.ends[side]))
+        });
+        Some(Finding { was_pending, ..Finding::new(Subject::Client, name, cells, sentence).with_delays(is_later) })
     }
 
     fn leader(&self) -> Option<Finding> {
-        let leaders = self.worlds().map(|world| {
-            let processes = ProcessId::all(world.plan().processes);
-            processes.filter(|process| world.style(*process) == RoleStyle::Leader).collect::<Vec<_>>()
-        });
+        let leaders = self.worlds().map(|world| leaders_in(&world));
         let [before, now] = [self.group(&leaders[0]), self.group(&leaders[1])];
         let sentence = match (leaders[0].len(), leaders[1].len()) {
             (0, 0) => return None,
@@ -226,13 +236,14 @@ impl Endings<'_> {
 
     fn result(&self, result: &Outcome) -> Finding {
         let PlayedRuns { original, changed, .. } = self.runs;
-        let owners = |run: &PlayedRun| -> Vec<ProcessId> {
+        let owners = |run: &PlayedRun, end: u32| -> Vec<ProcessId> {
             let own: Vec<&Outcome> =
-                run.outcomes.iter().filter(|it| it.is_result() && it.text == result.text).collect();
+                run.outcomes_up_to(end).iter().filter(|it| it.is_result() && it.text == result.text).collect();
             let processes = ProcessId::all(run.recording.plan().processes);
             processes.filter(|process| own.iter().any(|outcome| outcome.process == *process)).collect()
         };
-        let [before, now] = [owners(original), owners(changed)];
+        let [before, now] = [owners(original, u32::MAX), owners(changed, u32::MAX)];
+        let is_later = [owners(original, self.ends[0]) != before, owners(changed, self.ends[1]) != now];
         let world = changed.recording.world_at(self.ends[1]);
         let is_up = |process: &&ProcessId| world.role(**process).is_some();
         let gained = now.iter().find(|process| !before.contains(process));
@@ -264,7 +275,11 @@ impl Endings<'_> {
             }
             _ => None,
         };
-        Finding::new(subject, capital(text), [self.group(&before), self.group(&now)], sentence)
+        let mut finding = Finding::new(subject, capital(text), [self.group(&before), self.group(&now)], sentence);
+
+        // Large groups are only counted, so two different ones can read the same.
+        finding.row.differs = before != now;
+        finding.with_delays(is_later)
     }
 
     fn last_step(&self) -> Option<Finding> {

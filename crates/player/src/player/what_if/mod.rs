@@ -23,7 +23,7 @@ pub use difference::Difference;
 use ending::PlayedRuns;
 use story::WrittenStory;
 
-/// In a playground, a move that comes this many events after the story would have ended is no longer compared with it.
+/// A move that comes this many events after the story would have ended is no longer compared with it.
 const MAX_EXTRA_EVENTS: u32 = 1_000;
 
 /// A story with the user's moves, compared with the story as it was written.
@@ -61,11 +61,11 @@ pub fn what_if(shown: &Shown) -> Option<Rc<WhatIf>> {
     let story = WrittenStory::of(shown).filter(|_| shown.incident().is_none())?;
     let first_move = redirect::own_moves(recording).next()?;
 
-    // A playground that has played on past its ending is a free run. A move there may come after a wait.
+    // A story that has played on past its ending is a free run. In a playground, a move may come after a wait.
     let last_move = redirect::own_moves(recording).next_back().unwrap_or(first_move);
     let is_late =
         first_move > story.ends_at.saturating_add(2) || last_move > story.ends_at.saturating_add(MAX_EXTRA_EVENTS);
-    if shown.is_live() && is_late {
+    if is_late {
         return None;
     }
     let key = (Rc::as_ptr(recording.plan()).addr(), digest_of(&recording.decisions()), story.starts_at, story.ends_at);

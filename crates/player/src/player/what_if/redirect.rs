@@ -79,6 +79,19 @@ pub(crate) fn with_redirections(recording: Recording) -> Recording {
     recording.truncated_with(recording.last(), ahead.decisions().iter().cloned())
 }
 
+/// The run's decisions, with an ordinary request in place of each redirection, which wouldn't survive a new script.
+pub(crate) fn without_redirections(recording: &Recording) -> Vec<Decision> {
+    let mut decisions = recording.decisions().to_vec();
+    for decision in &mut decisions {
+        if let Action::Directive(Directive::Redirect { entry, to }) = decision.action
+            && let Some(request) = recording.head().redirected_request(entry, to)
+        {
+            decision.action = request;
+        }
+    }
+    decisions
+}
+
 /// A request of the script that the story makes after the first move.
 struct Owed {
     index: u32,
@@ -148,7 +161,8 @@ pub(super) fn notes(runs: &PlayedRuns, end: u32) -> Vec<String> {
     let mut notes = Vec::new();
     for (index, entry) in (0..).zip(&recording.plan().script) {
         let Some(as_written) = runs.original.entry_events[index as usize] else { continue };
-        let is_made = runs.changed.entry_events[index as usize].is_some_and(|event| event <= end);
+        let made_at = runs.changed.entry_events[index as usize];
+        let is_made = made_at.is_some_and(|event| event <= end);
         if as_written > runs.story_end && !skipped.contains(&index) {
             continue;
         }
@@ -161,7 +175,8 @@ pub(super) fn notes(runs: &PlayedRuns, end: u32) -> Vec<String> {
                 format!("{from} wasn’t the leader this time, so the request “{what}” went to {to}.")
             }
             (_, Some((_, to))) => format!("The request “{what}” waited until {} could accept it.", names.of(to)),
-            _ if is_made => continue,
+            // The what-if may also end before the entry is due.
+            _ if is_made || made_at.is_some() && !skipped.contains(&index) => continue,
             (Action::Request { .. }, _) => format!("The request “{what}” is still waiting."),
             _ => format!("The story’s step “{what}” was skipped because it no longer applies."),
         });

@@ -3,6 +3,7 @@
 use super::story::WrittenStory;
 use crate::faults::Fault;
 use crate::model::{IndicationKind, Map};
+use crate::player::run_page::playground::experiment::landmark_step;
 use crate::scene::run_view::key_steps::{KeyStep, key_steps};
 use crate::scene::run_view::outline::Outline;
 use crate::scene::run_view::timeline::message_text::message_summary;
@@ -42,9 +43,7 @@ pub(super) fn steps(
     for landmark in
         story.landmarks.iter().filter(|it| has_labels && (story.starts_at + 1..first_move).contains(&it.event))
     {
-        let process = recording.row(landmark.event).and_then(|row| row.at_process());
-        let named = process.map(|process| format!("{} {}", recording.names().of(process), landmark.text));
-        labels.insert(landmark.event, named.unwrap_or_else(|| capital(&landmark.text)));
+        labels.insert(landmark.event, landmark_step(recording, landmark).label);
     }
     let key_label = |event: u32| Some(narration(recording, event).key).filter(|key| !key.is_empty());
     labels.insert(ends_at, key_label(ends_at).unwrap_or_else(|| "End".to_owned()));

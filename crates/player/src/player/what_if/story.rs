@@ -32,7 +32,9 @@ impl WrittenStory<'_> {
         }
 
         let shipped = shown.run.shipped.as_ref().filter(|shipped| follows_plan(recording, &shipped.plan))?;
-        let listed = listed_scenario(shown.run.entry.card.id, shipped.id)?;
+
+        // The ending of a scenario that opens as charts is about the charts, so no step can be compared with it.
+        let listed = listed_scenario(shown.run.entry.card.id, shipped.id).filter(|it| !it.declared.opens_as_charts)?;
         let starts_at = recording.algorithm().view_spec().scenario(shipped.id).starts_at;
         Some(WrittenStory { starts_at, ends_at: listed.ends_at(), landmarks: &listed.declared.landmarks })
     }

@@ -113,11 +113,10 @@ fn a_remark_about_the_whole_system_gets_its_time_once_the_run_has_gone_on() {
         let is_past = |session: &Session| headline::told(session).is_some_and(|it| it.event < session.playback.event);
 
         let fresh = watch_until(algorithm, is_annotated);
-        assert!(!headline::text(&fresh).1.starts_with("At "), "{algorithm}");
+        assert_eq!(headline::brief(&fresh).past_time, None, "{algorithm}");
         let later = watch_until(algorithm, |session| is_annotated(session) && is_past(session));
         let told_at = headline::told(&later).unwrap().world.now();
-        let second_line = headline::text(&later).1;
-        assert!(second_line.starts_with(&format!("At {told_at}: ")), "{second_line}");
+        assert_eq!(headline::brief(&later).past_time, Some(told_at), "{algorithm}");
     }
 }
 

@@ -12,7 +12,7 @@ use crate::player::message::{
     ActMessage, LensMessage, PinMessage, PlaybackMessage, QuestionMessage, RunMessage, SelectionMessage,
 };
 use crate::player::run_page::footer::stops::story_milestones;
-use crate::player::run_page::heading::lines::Heading;
+use crate::player::run_page::heading::lines::{Heading, split_explanation};
 use crate::player::run_page::heading::narration::{is_violated_at, watched_text_at};
 use crate::player::run_page::heading::parameters::parameters_text;
 use crate::player::run_page::picture::spoken_state::spoken_state;
@@ -118,7 +118,7 @@ fn the_ending_of_a_story_keeps_the_narration_of_its_step() {
 }
 
 #[test]
-fn every_annotation_is_the_second_line_of_its_step_and_keeps_the_verdict() {
+fn every_annotation_is_told_at_its_step_and_keeps_the_verdict() {
     let mut wrong = Vec::new();
     for entry in catalog::ALL {
         for scenario in (entry.scenarios)() {
@@ -126,9 +126,10 @@ fn every_annotation_is_the_second_line_of_its_step_and_keeps_the_verdict() {
             let mut session = watch(entry.card.id, scenario.id, 0);
             for annotation in annotations {
                 session.handle(PlaybackMessage::Seek(annotation.event));
-                let (_, detail) = watched_text_at(&session, annotation.event);
-                let has_verdict = |rest: &str| rest.contains("violates") || !is_violated_at(&session, annotation.event);
-                if !detail.strip_prefix(&annotation.text).is_some_and(has_verdict) {
+                let text = <[String; 2]>::from(watched_text_at(&session, annotation.event)).join(" ");
+                let (first, rest) = split_explanation(&annotation.text, false);
+                let has_verdict = text.contains("violate") || !is_violated_at(&session, annotation.event);
+                if !(text.contains(&first) && text.contains(&rest) && has_verdict) {
                     wrong.push(format!("{}/{} at {}", entry.card.id, scenario.id, annotation.event));
                 }
             }
@@ -141,7 +142,8 @@ fn every_annotation_is_the_second_line_of_its_step_and_keeps_the_verdict() {
 fn an_annotation_is_left_out_where_it_could_be_wrong_or_give_something_away() {
     let (algorithm, scenario, step) = ("remote-call", "no-memory", 6);
     let text = listed_scenario(algorithm, scenario).unwrap().declared.annotation_at(step).unwrap();
-    assert_eq!(heading(&watch(algorithm, scenario, step)).detail, text);
+    let (text, _) = &split_explanation(text, false);
+    assert!(heading(&watch(algorithm, scenario, step)).spoken().contains(text));
     let changes: [(u32, Input); 3] = [
         (step, QuestionMessage::HideFuture.into()),
         (step, LensMessage::SeeAs(Some(B)).into()),
@@ -152,7 +154,8 @@ fn an_annotation_is_left_out_where_it_could_be_wrong_or_give_something_away() {
         session.handle(change);
         assert!(!heading(&session).spoken().contains(text));
         // Slides read the run itself, and not its visible copy.
-        assert!(!watched_text_at(&session, step).1.contains(text));
+        let (headline, detail) = watched_text_at(&session, step);
+        assert!(!headline.contains(text) && !detail.contains(text));
     }
 }
 
@@ -165,9 +168,9 @@ fn during_playback_the_text_stays_at_the_latest_key_step() {
     for event in 1..stops[stops.len() - 1] {
         session.handle(PlaybackMessage::Tick(1));
         if stops.contains(&event) {
-            expected = narration(session.recording(), event).headline;
+            expected = watched_text_at(&session, event).0;
         }
-        let is_resting = crate::player::run_page::heading::narration::is_resting(&session);
+        let is_resting = heading(&session).brief.unwrap().past_time.is_some();
         assert_eq!((&heading(&session).headline, is_resting), (&expected, !stops.contains(&event)), "step {event}");
     }
 }

@@ -36,6 +36,8 @@ impl Session {
             player.selection.split = None;
         } else if player.causality.pinned.take().is_some() {
             player.selection.selection = Selection::Nothing;
+        } else if player.shows_why() {
+            player.view.explains = false;
         } else if player.view.looks.moving {
             player.view.looks.moving = false;
         } else if player.view.presenting.is_some_and(|it| it.has_overlay() || player.open_tool().is_none())

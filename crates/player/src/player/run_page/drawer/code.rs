@@ -79,7 +79,11 @@ fn for_each_location(shown: &Shown, event: u32, mut visit: impl FnMut(&'static L
 
 /// The pseudocode of each layer that is shown, with the lines that this event went through.
 pub fn pseudocode<'a>(shown: &'a Shown) -> Vec<(&'a str, Vec<CodeLineView<'a>>)> {
-    let replayed = shown.recording().replayed(event_for_code(shown));
+    pseudocode_at(shown, event_for_code(shown))
+}
+
+pub(crate) fn pseudocode_at<'a>(shown: &'a Shown, event: u32) -> Vec<(&'a str, Vec<CodeLineView<'a>>)> {
+    let replayed = shown.recording().replayed(event);
     let lower_layers = if shown.view.looks.folded { &[] } else { shown.recording().algorithm().uses() };
     let listing = |(layer, card): (usize, &'a CardOf<'a>)| {
         let steps = replayed.step.effects.steps.iter().filter(|step| usize::from(step.layer) == layer);

@@ -166,6 +166,6 @@ fn is_reached(world: &World, property: u8) -> bool {
     world.progress(property) == Some(LivenessProgress::Reached)
 }
 
-fn leaders_in(world: &World) -> Vec<ProcessId> {
+pub(crate) fn leaders_in(world: &World) -> Vec<ProcessId> {
     ProcessId::all(world.plan().processes).filter(|process| world.style(*process) == RoleStyle::Leader).collect()
 }

@@ -12,7 +12,9 @@ use crate::player::lookup::alarm_steps;
 use crate::player::run::sharing::follows_plan;
 use crate::player::run_page::footer::ending::ending_of;
 use crate::player::run_page::heading::changed::last_change;
+use crate::player::run_page::heading::narration::commentary;
 use crate::player::run_page::picture::outline::outline;
+use crate::player::run_page::playground::experiment::landmark_step;
 use crate::player::shown::Shown;
 use crate::player::what_if::what_if;
 use crate::sim::{EventKind, EventRow, flags};
@@ -81,6 +83,7 @@ pub fn timeline(shown: &Shown) -> Vec<KeyStep> {
     stops.extend(
         lab_stops(shown)
             .or_else(of_what_if)
+            .or_else(|| landmark_stops(shown, (start, end)))
             .unwrap_or_else(|| key_steps(shown.recording(), &outline(shown), (start, end))),
     );
     if let Some(turn) = shown.incident().and_then(|incident| incident.turning_point()).filter(|turn| *turn <= end) {
@@ -93,6 +96,13 @@ pub fn timeline(shown: &Shown) -> Vec<KeyStep> {
         stops.push(stop(end, "End"));
     }
     stops
+}
+
+/// The landmarks of an unchanged story, after its start and up to its ending.
+fn landmark_stops(shown: &Shown, (start, end): (u32, u32)) -> Option<Vec<KeyStep>> {
+    let landmarks = &shown_story(shown).and(commentary(shown, end))?.landmarks;
+    let on_the_way = landmarks.iter().filter(|landmark| (start + 1..=end).contains(&landmark.event));
+    (!landmarks.is_empty()).then(|| on_the_way.map(|landmark| landmark_step(shown.recording(), landmark)).collect())
 }
 
 /// A lab's recording has thousands of steps, so it stops only at those of its findings, if it has any.

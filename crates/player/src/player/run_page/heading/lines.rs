@@ -1,8 +1,10 @@
 //! The text above the picture: the title line, the headline, and the second line.
 
+use crate::model::Time;
 use crate::player::Player;
+use crate::player::lookup::time_of;
 use crate::player::questions::view::{QuestionView, question_progress};
-use crate::player::run_page::heading::narration::{WatchView, step_text, watched_text};
+use crate::player::run_page::heading::narration::{WatchView, described_step, step_text, watched_text};
 use crate::player::run_page::heading::parameters::parameters_text;
 use crate::player::run_page::picture::marks::is_playhead_away_from;
 use crate::player::run_page::playground::headline;
@@ -16,14 +18,38 @@ pub struct Heading {
     /// Whether the user's answer was correct, once the run has settled the question.
     pub verdict: Option<bool>,
     pub headline: String,
-    /// The second line.
+    /// The second line, or the explanation behind *Why?* if the heading is brief.
     pub detail: String,
+    /// It's set in a story or a free run, whose heading shows one sentence at a time.
+    pub brief: Option<Brief>,
+}
+
+/// What goes with the one sentence of a brief heading.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Brief {
+    /// The event that the sentence is about.
+    pub event: u32,
+    /// The time of that event, once a later one has happened.
+    pub past_time: Option<Time>,
+    /// Whether a free run has nothing left to do.
+    pub is_at_rest: bool,
+}
+
+impl Brief {
+    pub(crate) fn about(shown: &Shown, event: u32) -> Brief {
+        let past_time = (event < shown.playback.event).then(|| time_of(shown.recording(), event));
+        Brief { event, past_time, is_at_rest: false }
+    }
+
+    pub fn remark(self) -> &'static str {
+        if self.is_at_rest { "Nothing else will happen until your next move." } else { "" }
+    }
 }
 
 impl Heading {
     pub fn new(title: impl IntoIterator<Item = String>, (headline, detail): (String, String)) -> Heading {
         let title = title.into_iter().filter(|part| !part.is_empty()).collect();
-        Heading { title, verdict: None, headline, detail }
+        Heading { title, verdict: None, headline, detail, brief: None }
     }
 
     /// A heading without a title line, whose headline is the first of these sentences.
@@ -40,9 +66,17 @@ impl Heading {
         }
     }
 
-    /// Everything but the title line, as a screen reader announces it.
+    /// Everything but the title line, as one text.
     pub fn spoken(&self) -> String {
-        join_sentences(&[self.verdict_text(), &self.headline, &self.detail])
+        join_sentences(&[self.verdict_text(), &self.headline, &self.detail, self.brief.map_or("", Brief::remark)])
+    }
+
+    /// What a screen reader announces. That includes the explanation only if it's on screen.
+    pub fn announcement(&self, shown: &Shown) -> String {
+        match self.brief {
+            Some(brief) if !shown.view.explains => join_sentences(&[&self.headline, brief.remark()]),
+            _ => self.spoken(),
+        }
     }
 
     /// The heading of a question, or of the current step if the user has moved away from the question.
@@ -74,12 +108,14 @@ impl Heading {
         let (headline, detail) = watched_text(shown);
         // The player's owner can put its own question in place of the step.
         let detail = if headline == view.sentence { detail } else { String::new() };
-        Heading::under_context(shown, &view.context_line, (view.sentence.clone(), detail))
+        let brief = shown.tells_one_sentence().then(|| Brief::about(shown, described_step(shown)));
+        Heading { brief, ..Heading::under_context(shown, &view.context_line, (view.sentence.clone(), detail)) }
     }
 
     /// The heading of a playground.
     pub fn of_playground(shown: &Shown) -> Heading {
-        Heading::new([headline::title(shown), parameters_text(shown)], headline::text(shown))
+        let title = [headline::title(shown), parameters_text(shown)];
+        Heading { brief: Some(headline::brief(shown)), ..Heading::new(title, headline::text(shown)) }
     }
 
     fn under_context(shown: &Shown, context: &str, text: (String, String)) -> Heading {

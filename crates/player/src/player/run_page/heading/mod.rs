@@ -4,4 +4,5 @@ pub(crate) mod changed;
 pub mod live;
 pub mod narration;
 pub mod parameters;
+pub mod why;
 pub mod lines;

@@ -13,7 +13,7 @@ use crate::player::run_page::footer::stops::{opening_step, shown_story};
 use crate::player::run_page::heading::changed::{
     OriginalRunView, change_summary, change_up_to, original_view, outcome_of_change,
 };
-use crate::player::run_page::heading::lines::split_explanation;
+use crate::player::run_page::heading::lines::{join_sentences, split_explanation};
 use crate::player::run_page::heading::live::live_text;
 use crate::player::run_page::overlay::summary::{SummaryView, summary_view};
 use crate::player::run_page::picture::outline::outline;
@@ -51,7 +51,7 @@ pub(crate) fn context_line(shown: &Shown) -> String {
 }
 
 /// The step that the text is about. While the run plays, that is its latest key step.
-fn described_step(shown: &Shown) -> u32 {
+pub(super) fn described_step(shown: &Shown) -> u32 {
     let event = shown.playback.event;
     if !shown.playback.playing {
         return event;
@@ -62,15 +62,10 @@ fn described_step(shown: &Shown) -> u32 {
     }
 }
 
-/// Whether a later event has happened than the one that the headline is about.
-pub fn is_resting(shown: &Shown) -> bool {
-    shown.is_watched() && !shown.has_goal() && described_step(shown) < shown.playback.event
-}
-
-/// The headline and the second line of a run without a question.
+/// The headline of a run without a question, and its explanation.
 ///
 /// At the start they introduce the scenario. At the end the headline draws the conclusion, and the step's own
-/// narration moves to the second line. Where the scenario annotates a step, that is the second line instead.
+/// narration moves to the explanation.
 pub(crate) fn watched_text(shown: &Shown) -> (String, String) {
     watched_text_at(shown, described_step(shown))
 }
@@ -105,9 +100,10 @@ pub fn watched_text_at(shown: &Shown, event: u32) -> (String, String) {
     }
     let mut step = shown.narration(event);
     let reminder = story.filter(|story| story.ends_at < event).and_then(|_| earlier_violation(shown, event));
-    if let Some(annotation) = story.and_then(|_| annotation_at(shown, event)) {
-        let second_line = format!("{annotation} {}", reminder.unwrap_or_default());
-        return (conclusion.unwrap_or(step.headline), second_line.trim_end().to_owned());
+    if let Some(scenario) = story.and_then(|_| commentary(shown, event)).filter(|it| it.annotation_at(event).is_some())
+    {
+        let (headline, detail) = annotated_text(shown, scenario, event);
+        return (conclusion.unwrap_or(headline), join_sentences(&[&detail, &reminder.unwrap_or_default()]));
     }
     if let Some(incident) = incident.filter(|incident| incident.turning_point() == Some(event)) {
         let blame = match incident.wrong_step {
@@ -146,13 +142,22 @@ pub(crate) fn commentary(shown: &Shown, event: u32) -> Option<&'static ProgramSc
     Some(&listed_scenario(shown.run.entry.card.id, scenario.id)?.declared)
 }
 
-/// What the scenario says about this step, followed by the run's own verdict.
-fn annotation_at(shown: &Shown, event: u32) -> Option<String> {
-    let text = commentary(shown, event)?.annotation_at(event)?;
-    Some(match verdict_at(shown.recording(), event) {
-        Some(verdict) => format!("{text} {verdict}"),
-        None => text.to_owned(),
-    })
+/// The words for a step of an unchanged story. At a landmark, the annotation's first sentence is the headline. At any
+/// other step, the annotation takes the place of the step's own reason.
+pub(crate) fn annotated_text(shown: &Shown, scenario: &ProgramScenario, event: u32) -> (String, String) {
+    let step = shown.narration(event);
+    let Some(annotation) = scenario.annotation_at(event) else { return (step.headline, step.reason) };
+    let verdict = verdict_at(shown.recording(), event).unwrap_or_default();
+    if scenario.landmarks.iter().all(|landmark| landmark.event != event) || is_ending(shown, event) {
+        return (step.headline, join_sentences(&[annotation, &verdict]));
+    }
+    let (headline, rest) = split_explanation(annotation, false);
+    let reason = if rest.is_empty() { step.reason } else { join_sentences(&[&rest, &verdict]) };
+    (headline, join_sentences(&[&step.headline, &reason]))
+}
+
+fn is_ending(shown: &Shown, event: u32) -> bool {
+    shown_story(shown).is_some_and(|story| story.ends_at == event)
 }
 
 /// The steps after a violation are narrated as usual, although the algorithm's guarantees no longer hold.

@@ -32,6 +32,9 @@ pub(crate) fn act_earlier(player: &mut Player, event: u32, action: &Action) {
 
 /// Whether a later message on the same link has to wait for this one, because the link keeps its messages in order.
 pub(super) fn holds_up_others(mut recording: Recording, serial: u32) -> bool {
+    if !has_fifo_link(recording.plan()) {
+        return false;
+    }
     let limit = recording.len().saturating_add(MAX_LOOKAHEAD_EVENTS);
     let is_in_flight = |recording: &Recording| recording.message(serial).is_some_and(|row| row.ended == NEVER);
     while is_in_flight(&recording) && recording.len() < limit && recording.record() {}
@@ -46,8 +49,7 @@ pub(super) fn holds_up_others(mut recording: Recording, serial: u32) -> bool {
         _ => None,
     });
     let due = on_link.clone().find(|(other, _)| *other == serial).map(|(_, due)| due);
-    has_fifo_link(recording.plan())
-        && on_link.into_iter().any(|(other, other_due)| other > serial && Some(other_due) == due)
+    on_link.into_iter().any(|(other, other_due)| other > serial && Some(other_due) == due)
 }
 
 /// The choice that lets messages overtake this one, if its delay holds any up.
@@ -66,7 +68,8 @@ pub(super) fn overtaking_choice(shown: &Shown, serial: u32) -> Option<MenuChoice
     }
     let names = shown.names();
     let effect = format!(
-        "This link keeps its messages in order, so the delay also holds up later messages from {} to {}.",
+        "This link keeps its messages in order, so the delay also holds up later messages from {} to {}. \
+         Allowing overtaking restarts the run on unordered links and repeats your moves.",
         names.of(row.id.from),
         names.of(row.id.to)
     );

@@ -1,7 +1,7 @@
 //! The headline of a playground, which always describes the moment that the picture shows.
 //!
-//! At a narrated event, the clock holds until the sentence has been read. The sentence then stays until what it
-//! describes has changed, and from then on the second line says when it was true.
+//! At a narrated event, the clock holds until the sentence has been read. The sentence then stays until there is
+//! another, and the heading says when it was true.
 
 use crate::player::Player;
 use crate::scene::run_view::news::Subject;
@@ -14,10 +14,10 @@ use super::pace::{EASE_MICROS, hold_micros, speed, usual_speed};
 use crate::model::words::counted;
 use crate::model::{ProcessId, RoleStyle, SECOND};
 use crate::player::run::playback::Stop;
-use crate::player::run_page::heading::lines::split_explanation;
+use crate::player::run_page::heading::lines::{Brief, split_explanation};
 use crate::player::run_page::heading::live;
 use crate::player::run_page::heading::live::{live_text, violated_property};
-use crate::player::run_page::heading::narration::{is_violated_at, what_if_text};
+use crate::player::run_page::heading::narration::{annotated_text, is_violated_at, what_if_text};
 use crate::player::run_page::picture::outline::outline_up_to;
 use crate::player::run_page::story::story;
 use crate::player::shown::Shown;
@@ -42,40 +42,35 @@ pub fn title(shown: &Shown) -> String {
     }
 }
 
-/// The headline and the second line.
+/// The sentence, and the rest of its explanation.
 pub fn text(shown: &Shown) -> (String, String) {
-    let dated = shown.live.as_ref().and_then(|live| live.dated_headline.clone());
-    let (headline, detail) = match (told(shown), dated) {
-        (Some(told), _) if is_past_remark(shown) => {
-            (told.headline.clone(), format!("At {}: {}", told.world.now(), told.detail))
-        }
-        (Some(told), _) => (told.headline.clone(), told.detail.clone()),
-        (None, Some((headline, time))) => (headline, format!("That was at {time}.")),
-        (None, None) => opening(shown),
-    };
+    latest(shown).map_or_else(|| opening(shown), |told| (told.headline.clone(), told.detail.clone()))
+}
+
+/// What the heading shows beside the sentence.
+pub fn brief(shown: &Shown) -> Brief {
     let is_at_rest = shown.playback.event > 0 && is_quiet(shown) && violated_property(shown).is_none();
-    if is_at_rest && story(shown).is_none() {
-        return (headline, format!("{detail} Nothing else will happen until your next move.").trim_start().to_owned());
-    }
-    (headline, detail)
+    let event = latest(shown).map_or_else(|| start(shown), |told| told.event);
+    Brief { is_at_rest: is_at_rest && story(shown).is_none(), ..Brief::about(shown, event) }
+}
+
+/// The sentence in the headline, even if it no longer describes the picture.
+fn latest(shown: &Shown) -> Option<&Told> {
+    told(shown).or(shown.live.as_ref()?.outdated.as_ref())
 }
 
 pub fn told(shown: &Shown) -> Option<&Told> {
     shown.live.as_ref()?.told.as_ref()
 }
 
-fn is_past_remark(shown: &Shown) -> bool {
-    told(shown).is_some_and(|told| told.is_past_remark(shown.playback.event))
-}
-
 /// Whether a later event has happened than the one that the headline is about.
-pub fn is_resting(shown: &Shown) -> bool {
+pub(super) fn is_resting(shown: &Shown) -> bool {
     told(shown).map_or(start(shown), |told| told.event) < shown.playback.event
 }
 
 /// Whether a screen reader should announce the headline. It does so when a sentence is new, but not when it's dated.
 pub fn is_news(shown: &Shown) -> bool {
-    told(shown).is_some() && !is_past_remark(shown) || shown.playback.event == start(shown) || !shown.playback.playing
+    told(shown).is_some() || shown.playback.event == start(shown) || !shown.playback.playing
 }
 
 /// The event at which the run opens.
@@ -117,11 +112,11 @@ pub(super) fn follow_event(player: &mut Player) -> bool {
     true
 }
 
-/// Keeps a sentence that no longer describes the picture, but says when it did.
+/// Keeps a sentence that no longer describes the picture, but stops marking its process.
 fn date_headline(player: &mut Player) {
     let Some(live) = &mut player.live else { return };
     if let Some(told) = live.told.take() {
-        live.dated_headline = Some((told.headline, told.world.now()));
+        live.outdated = Some(told);
     }
 }
 
@@ -200,7 +195,7 @@ pub(super) fn tell(player: &mut Player, event: u32) {
     let told = (event != 0 && event != start(player)).then(|| sentence(player, event));
     if let Some(live) = &mut player.live {
         live.told = told;
-        live.dated_headline = None;
+        live.outdated = None;
     }
     player.playback.holds.told_at = player.playback.holds.running_time;
 }
@@ -236,12 +231,12 @@ fn sentence(shown: &Shown, event: u32) -> Told {
     if let Some(experiment) = experiment::scripted(shown).filter(|experiment| experiment.ends_at == event) {
         let headline = experiment.scenario.ending.clone();
         let detail = ending_detail(shown, experiment);
-        return Told { event, headline, detail, is_remark: false, subject: Subject::System, process: None, world };
+        return Told { event, headline, detail, subject: Subject::System, process: None, world };
     }
 
     if let Some((headline, detail)) = what_if_text(shown, event) {
         let process = recording.row(event).and_then(EventRow::at_process);
-        return Told { event, headline, detail, is_remark: false, subject: Subject::Step, process, world };
+        return Told { event, headline, detail, subject: Subject::Step, process, world };
     }
 
     // A wait has no words of its own, so it's told as the step before it.
@@ -250,14 +245,8 @@ fn sentence(shown: &Shown, event: u32) -> Told {
     let (mut headline, mut detail) = live_text(shown, step);
     let mut subject = outline_up_to(shown, step, step).news(step).map_or(Subject::Step, |news| news.subject);
 
-    // A scenario's annotation was written for the step's own headline.
-    let mut is_remark = false;
     if let Some(experiment) = experiment::scripted(shown).filter(|it| step <= it.ends_at) {
-        let narration = shown.narration(step);
-        headline = narration.headline;
-        let annotation = experiment.scenario.annotation_at(step);
-        is_remark = annotation.is_some();
-        detail = annotation.map_or(narration.reason, str::to_owned);
+        (headline, detail) = annotated_text(shown, &experiment.scenario, step);
         subject = Subject::Step;
     } else if let Some(row) = row.filter(|row| row.kind == EventKind::Deliver)
         && world.host(row.peer).is_some_and(|host| host.state.is_none())
@@ -272,10 +261,10 @@ fn sentence(shown: &Shown, event: u32) -> Told {
         Subject::Process(process) => Some(process),
         Subject::System | Subject::Period => None,
     };
-    Told { event, headline, detail, is_remark, subject, process, world }
+    Told { event, headline, detail, subject, process, world }
 }
 
-/// The second line under an experiment's ending: what the scenario says about that step, or else the step itself.
+/// The explanation of an experiment's ending: what the scenario says about that step, or else the step itself.
 fn ending_detail(shown: &Shown, experiment: &Experiment) -> String {
     let scenario = &experiment.scenario;
     if let Some(annotation) = scenario.annotation_at(experiment.ends_at) {

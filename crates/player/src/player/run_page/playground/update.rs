@@ -46,7 +46,7 @@ pub(crate) fn update_playground(player: &mut Player, message: PlayMessage) {
 
 /// Handles a message if it means something else in a playground, and returns whether it does.
 pub(crate) fn intercept(player: &mut Player, message: &PlayerInput) -> bool {
-    let is_unaimed = player.selection.selection == Selection::Nothing && player.selection.group.is_empty();
+    let is_unaimed = player.selection.selection == Selection::Nothing;
     if matches!(
         message,
         PlayerInput::Playback(PlaybackMessage::Start | PlaybackMessage::Seek(_) | PlaybackMessage::Step(..0))

@@ -104,7 +104,7 @@ fn an_experiment_holds_at_its_landmarks_and_then_keeps_its_result() {
     let started = experiment::current(&player).unwrap().clone();
     let mut lines = Vec::new();
     for _ in 0..60 * SECOND / FRAME_MICROS {
-        lines.extend(headline::told(&player).map(|told| (told.event, told.detail.clone())));
+        lines.extend(headline::told(&player).map(|told| (told.event, told.headline.clone())));
         assert!(!headline(&player).is_empty());
         player.run_clock(FRAME_MICROS);
     }
@@ -112,7 +112,7 @@ fn an_experiment_holds_at_its_landmarks_and_then_keeps_its_result() {
     let landmarks = started.scenario.landmarks.iter().map(|landmark| landmark.event);
     let on_the_way = landmarks.filter(|event| (started.starts_at + 1..started.ends_at).contains(event));
     assert!(lines.iter().map(|(event, _)| *event).eq(on_the_way.chain([started.ends_at])), "{lines:#?}");
-    assert_eq!(Some(lines[0].1.as_str()), started.scenario.annotation_at(lines[0].0));
+    assert!(started.scenario.annotation_at(lines[0].0).unwrap().starts_with(&lines[0].1));
 
     assert_eq!((player.playback.playing, player.playback.event), (false, started.ends_at));
     assert_eq!(headline(&player), started.scenario.ending);

@@ -5,6 +5,7 @@ use crate::scene::run_view::table::model::{StateTable, state_table};
 use super::super::assumptions::broken_assumption;
 use super::*;
 use crate::faults::When;
+use crate::player::run_page::heading::lines::Heading;
 use crate::player::run_page::heading::parameters::parameters_text;
 use crate::player::run_page::picture::outline::outline;
 use crate::sim::Plan;
@@ -13,8 +14,7 @@ use crate::sim::Plan;
 fn told(player: &mut Player, seconds: u64) -> Vec<String> {
     let mut lines = Vec::new();
     for _ in 0..seconds * SECOND / FRAME_MICROS {
-        let (headline, detail) = super::super::headline::text(player);
-        lines.push(format!("{headline} {detail}"));
+        lines.push(Heading::of_playground(player).spoken());
         run_frame(player);
     }
     lines.dedup();
@@ -220,8 +220,8 @@ fn a_headline_about_different_logs_gives_way_once_they_are_repaired() {
 
     // Once the follower has the entry again, the sentence is no longer true.
     watch_until(&mut player, |player| column(player, "log")[follower.index()].contains("x=1"));
-    let (said, detail) = super::super::headline::text(&player);
-    assert!(!said.contains("logs differ") || detail.starts_with("That was at"), "{said}");
+    let Heading { headline, brief, .. } = Heading::of_playground(&player);
+    assert!(!headline.contains("logs differ") || brief.unwrap().past_time.is_some(), "{headline}");
 }
 
 #[test]

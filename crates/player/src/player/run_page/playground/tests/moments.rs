@@ -92,10 +92,10 @@ fn a_sentence_gets_its_time_when_its_process_changes_and_pausing_tells_the_step(
     assert!(player.playground_section().setting.starts_with(&headline(&player)));
     run_until(&mut player, is_holding);
     let candidate = told(&player).unwrap().process;
-    let dated = (headline(&player), format!("That was at {}.", player.world().now()));
+    let dated = (headline(&player), Some(player.world().now()));
     run_until(&mut player, |player| told(player).is_none());
     assert_eq!(player.recording().row(player.playback.event).unwrap().at_process(), candidate);
-    assert_eq!(super::super::headline::text(&player), dated);
+    assert_eq!((headline(&player), super::super::headline::brief(&player).past_time), dated);
 
     player.handle(PlaybackMessage::TogglePlay);
     assert_eq!(headline(&player), player.narration(player.playback.event).headline);
