@@ -6,6 +6,7 @@ use crate::support::probe_lab::Lab;
 use orrery_sim::faults::{Fault, When};
 use orrery_sim::links::{MAX_DELAY, Network};
 use orrery_sim::model::{IndicationKind, MILLISECOND, MessageId, ProcessId, Time};
+use orrery_sim::sim::directive::Directive;
 use orrery_sim::sim::{Action, DeliveryStatus, EventKind, NO_PROCESS, Plan, ProcessStatus, Refusal, flags};
 use probe::{ALARM, CARD, KEEP, KEEP_AND_SAY, Probe, SAY};
 
@@ -368,6 +369,27 @@ fn standing_still_leaves_the_script_as_it_is() {
     assert!(!lab.world.is_over());
     assert!(lab.advance());
     assert_eq!((lab.step.row.kind, lab.step.row.has(flags::SCRIPT)), (EventKind::Recover, true));
+}
+
+#[test]
+fn a_redirected_request_is_made_only_once() {
+    let request = Action::Request { process: A, offer: SAY, argument: 7 };
+    let mut lab = Lab::with(Plan::new(&CARD).then(When::After(1), request));
+    lab.fault(Fault::Pause { process: A });
+    lab.act(Directive::Redirect { entry: 0, to: B }.action());
+    lab.fault(Fault::Resume { process: A });
+    lab.run();
+    assert_eq!(lab.heard(C), [7]);
+}
+
+#[test]
+fn a_script_that_redirects_its_own_request_has_that_entry_skipped() {
+    let plan = Plan::new(&CARD)
+        .then(When::At(ms(1)), Action::Request { process: A, offer: SAY, argument: 7 })
+        .then(When::At(ms(2)), Directive::Redirect { entry: 0, to: B }.action());
+    let mut lab = Lab::with(plan);
+    lab.run();
+    assert_eq!((lab.heard(C), lab.world.skipped_entries()), (vec![7], vec![1]));
 }
 
 #[test]

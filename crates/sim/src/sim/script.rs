@@ -8,6 +8,7 @@
 use std::rc::Rc;
 
 use super::action::{Action, Refusal};
+use super::directive::Directive;
 use super::effects::{Effect, LayeredEffect};
 use super::plan::{Plan, ScriptEntry};
 use super::step::{Cause, EventKind, Step, flags};
@@ -108,7 +109,7 @@ impl World {
     pub fn skip_refused_entry(&mut self) -> bool {
         let mut rest = (0..).zip(&self.plan.script).skip(self.script_index as usize);
         let Some((index, entry)) = rest.find(|(_, entry)| !matches!(entry.when, When::Once(_))) else { return false };
-        let Some(refusal) = self.refusal(&entry.act) else { return false };
+        let Some(refusal) = self.entry_refusal(&entry.act) else { return false };
         self.advance_script(index + 1, 0, vec![SkippedEntry { index, event: self.events() - 1, refusal }]);
         true
     }
@@ -135,6 +136,24 @@ impl World {
         Some(Action::Request { process, offer, argument })
     }
 
+    /// Gives up on this entry, which is about to be skipped, so that the script doesn't make its request a second time.
+    pub(super) fn skip_entry(&mut self, index: u32) {
+        if self.skipped_entries.find(index).is_none() {
+            let next = self.search_script(self.next_unscripted_time(), Some(index));
+            self.advance_script(next.script_index, next.triggered_count, next.skipped);
+        }
+    }
+
+    /// Why the script can't do this now. Checking a redirection searches the script, so it can't be a part of it.
+    fn entry_refusal(&self, action: &Action) -> Option<Refusal> {
+        match action {
+            Action::Directive(Directive::Redirect { .. }) => {
+                Some(Refusal::Algorithm("a script can't redirect its own requests"))
+            }
+            _ => self.refusal(action),
+        }
+    }
+
     /// Applies the script's next entry if it is due no later than `next_event_at`, the time of the earliest pending
     /// event. Refused entries are skipped. Returns whether an entry was applied.
     pub(super) fn apply_due_entry(&mut self, next_event_at: Option<Time>, step: &mut Step) -> bool {
@@ -151,6 +170,11 @@ impl World {
 
     /// Finds the first entry that is due no later than `next_event_at` and isn't refused.
     pub(super) fn next_scripted(&self, next_event_at: Option<Time>) -> NextScripted {
+        self.search_script(next_event_at, None)
+    }
+
+    /// Like [`World::next_scripted`], but the search stops once it has skipped the entry `last`.
+    fn search_script(&self, next_event_at: Option<Time>, last: Option<u32>) -> NextScripted {
         let plan = &self.plan;
         let (mut script_index, mut triggered_count, mut skipped) = (self.script_index, 0, Vec::new());
         loop {
@@ -173,8 +197,11 @@ impl World {
                 (_, None) => return NextScripted { entry: None, script_index, triggered_count, skipped },
             };
             let action = &plan.script[index as usize].act;
-            if let Some(refusal) = self.refusal(action) {
+            if let Some(refusal) = self.entry_refusal(action) {
                 skipped.push(SkippedEntry { index, event: self.events() - 1, refusal });
+                if last == Some(index) {
+                    return NextScripted { entry: None, script_index, triggered_count, skipped };
+                }
                 continue;
             }
             return NextScripted { entry: Some((at, index)), script_index, triggered_count, skipped };
@@ -239,7 +266,7 @@ impl World {
 
     /// Whether all remaining entries that are ordered or already triggered would be refused in the current state.
     pub(super) fn script_is_over(&self) -> bool {
-        let is_refused = |index: usize| self.refusal(&self.plan.script[index].act).is_some();
+        let is_refused = |index: usize| self.entry_refusal(&self.plan.script[index].act).is_some();
         let is_ordered = |index: &usize| !matches!(self.plan.script[*index].when, When::Once(_));
         (self.script_index as usize..self.plan.script.len()).filter(is_ordered).all(is_refused)
             && self.pattern_watch.iter().flat_map(|watch| &watch.due).all(|(_, index)| is_refused(*index as usize))
@@ -265,7 +292,7 @@ impl World {
             if let Some(SkippedEntry { event, refusal, .. }) = self.skipped_entries.find(index) {
                 return ScriptEntryStatus::Refused { event: *event, refusal: refusal.clone() };
             }
-            match self.refusal(&entry.act) {
+            match self.entry_refusal(&entry.act) {
                 Some(refusal) if is_over && self.is_scheduled(index, entry) => {
                     ScriptEntryStatus::Refused { event: last_event, refusal }
                 }

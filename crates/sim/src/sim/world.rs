@@ -167,6 +167,7 @@ impl World {
         match action {
             Action::Directive(Directive::Redirect { entry, to }) => {
                 let request = self.redirected_request(*entry, *to).ok_or(Refusal::NoOffer)?;
+                self.skip_entry(*entry);
                 return self.apply(&request, Cause::Script, step);
             }
             Action::Directive(directive) => {
