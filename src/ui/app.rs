@@ -298,6 +298,7 @@ impl Component for App {
             }
             AppMessage::Key(event) => self.handle_key(ctx, &event),
             AppMessage::PointerLeave => {
+                audience::screen::hide_ring(&self.pointer_marks);
                 self.clear_hover();
                 false
             }

@@ -120,7 +120,7 @@ test("a frame on the scrubber marks the part of the run that the Timeline shows"
     await clickButton(page, /^Timeline$/);
     const usual = await frame();
     await clickButton(page, /^Fit$/);
-    assert.ok(usual > 0 && usual < 0.7 && (await frame()) > 0.9, `${usual}, and then ${await frame()}`);
+    assert.ok(usual > 0 && usual < 0.85 && (await frame()) > 0.95, `${usual}, and then ${await frame()}`);
     await clickButton(page, /Reset the zoom/);
     await clickButton(page, /^Network$/);
     assert.equal(await frame(), NaN);

@@ -69,6 +69,8 @@ test("a ring follows the pointer, without a trail if motion is reduced, and mark
   await page.mouse.move(700, 320, { steps: 12 });
   assert.equal(await page.evaluate(() => document.getAnimations().length), 0);
   assert.ok(await page.locator(".ring").isVisible());
+  await page.getByRole("button", { name: "Replay" }).hover();
+  await page.locator(".ring").waitFor({ state: "hidden" });
   assert.ok((await marks(page, "space-time")).length > 5);
   assert.deepEqual(await faults(), []);
   await context.close();

@@ -83,6 +83,7 @@ fn every_story_holds_at_each_key_step_for_its_words_and_pauses_at_its_ending() {
             if declared.opens_as_charts && listed.experiment.is_none() {
                 // The session shows these as charts, so the player mustn't record them to their end.
                 assert!(player.recording().len() < 1_000 && what_if(&player).is_none(), "{place}");
+                count += 1;
                 continue;
             }
             let mut landmarks = declared.landmarks.iter().map(|landmark| landmark.event);
@@ -191,6 +192,7 @@ fn why_goes_back_to_the_step_of_the_sentence_and_only_then_is_its_explanation_an
         let told = heading(&player);
         assert_eq!(told.brief.map(|brief| (brief.event, brief.past_time.is_some())), Some((step, true)));
         assert_eq!(told.announcement(&player), told.headline);
+        assert!(told.is_resting && told.second_line().starts_with("That was at "));
 
         player.handle(PlaybackMessage::Explain(Some(step)));
         assert!(player.shows_why() && !player.playback.playing && player.playback.event == step);

@@ -153,6 +153,16 @@ fn a_move_without_consequences_says_so() {
 }
 
 #[test]
+fn a_result_that_the_picture_does_not_show_yet_is_said_to_come_eventually() {
+    let mut player = first_story("floodset");
+    go_to(&mut player, 10);
+    inject(&mut player, Fault::Isolate { group: vec![ProcessId(3)] });
+    let answer = what_if(&player).unwrap();
+    let row = answer.rows.iter().find(|row| row.name == "Decides 2").unwrap();
+    assert_eq!((row.yours.as_str(), row.differs), ("B, C, and D (eventually)", false));
+}
+
+#[test]
 fn other_settings_keep_the_redirection_without_counting_it_as_a_move() {
     let mut player = scenario("raft", "leader-crashes");
     drop_first_write_to_b(&mut player);
@@ -169,8 +179,12 @@ fn other_settings_keep_the_redirection_without_counting_it_as_a_move() {
 }
 
 #[test]
-fn a_redirected_request_survives_an_edit_of_the_script() {
-    for edit in [ScriptMessage::Keep, ScriptMessage::At { cue: 1, at: Time(45_000) }] {
+fn a_redirected_request_survives_an_edit_of_the_script_unless_it_is_removed() {
+    for (edit, receivers) in [
+        (ScriptMessage::Keep, &[A, C][..]),
+        (ScriptMessage::At { cue: 1, at: Time(45_000) }, &[A, C]),
+        (ScriptMessage::Remove { cue: 3 }, &[A]),
+    ] {
         let mut player = scenario("raft", "leader-crashes");
         drop_first_write_to_b(&mut player);
         let end = what_if(&player).unwrap().ends_at;
@@ -180,7 +194,7 @@ fn a_redirected_request_survives_an_edit_of_the_script() {
         let mut run = player.recording().clone();
         run.record_to(100);
         let requests = run.rows(1, 99).filter(|(_, row)| row.kind == EventKind::Request);
-        assert_eq!(requests.map(|(_, row)| row.process).collect::<Vec<_>>(), [A, C]);
+        assert_eq!(requests.map(|(_, row)| row.process).collect::<Vec<_>>(), receivers);
     }
 }
 

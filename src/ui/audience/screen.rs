@@ -69,6 +69,14 @@ pub fn follow_pointer(overlay: &NodeRef, event: &PointerEvent) {
     }
 }
 
+/// Takes the ring away once the pointer has left the picture, where it would look like a part of the run.
+pub fn hide_ring(overlay: &NodeRef) {
+    let ring = overlay.cast::<HtmlElement>().and_then(|overlay| overlay.children().item(1));
+    if let Some(ring) = ring.and_then(|ring| ring.dyn_into::<HtmlElement>().ok()) {
+        let _ = ring.style().remove_property("visibility");
+    }
+}
+
 /// Asks for the whole screen, or gives it back. A browser may refuse; then the page fills its window.
 pub fn set_full_screen(on: bool) {
     let Some(document) = browser::document() else { return };

@@ -44,7 +44,6 @@ pub fn heading_under(title: Html, shown: &Shown, heading: &Heading, dispatch: &C
     // A playground marks the process that its sentence is about.
     let live = shown.live.as_ref().filter(|_| shown.is_live());
     let told_name = live.and_then(|live| Some(shown.names().of(live.told.as_ref()?.process?).to_string()));
-    let is_resting = heading.brief.is_some_and(|brief| brief.past_time.is_some());
     let names = shown.bold_names();
 
     // A sentence about a step shares the picture's colors. A playground's opening isn't about one.
@@ -55,7 +54,7 @@ pub fn heading_under(title: Html, shown: &Shown, heading: &Heading, dispatch: &C
         <div id={HEADING_ID} class={classes!("ask", heading.brief.map(|_| "is-brief"))}>
             { title }
             <div class="sentence">
-                <h1 class={is_resting.then_some("is-resting")}>
+                <h1 class={heading.is_resting.then_some("is-resting")}>
                     if let Some(is_correct) = heading.verdict {
                         <span class={if is_correct { "verdict is-correct" } else { "verdict" }}>{ heading.verdict_text() }</span>{ " " }
                     }

@@ -19,14 +19,10 @@ const BUTTON_ID: &str = "why";
 pub(super) fn button(shown: &Shown, brief: Brief, dispatch: &Callback<Input>) -> Html {
     let is_open = shown.shows_why();
     let onclick = on_click_send(dispatch, PlaybackMessage::Explain((!is_open).then_some(brief.event)));
-    let note = match brief.past_time {
-        Some(time) if !brief.is_at_rest => format!("That was at {time}."),
-        _ => brief.remark().to_owned(),
-    };
     html! {
         <>
             { " " }<button type="button" id={BUTTON_ID} class="why-button" aria-expanded={is_open.to_string()} {onclick}>{ "Why?" }</button>
-            { " " }<small class="sentence-note">{ note }</small>
+            { " " }<small class="sentence-note">{ brief.note() }</small>
         </>
     }
 }

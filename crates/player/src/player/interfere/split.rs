@@ -64,7 +64,7 @@ impl Shown {
             }
         };
         let side = |side: &Vec<ProcessId>| {
-            let remark = if 2 * side.len() > count { ", a majority" } else { "" };
+            let remark = if 2 * side.len() > count && !has_different_jobs(self) { ", a majority" } else { "" };
             SideView {
                 heading: format!("{} of {count}{remark}", side.len()),
                 members: side.iter().map(member).collect(),
@@ -83,15 +83,19 @@ impl Shown {
 pub fn default_split(shown: &Shown) -> Vec<ProcessId> {
     let first = modeled_crash(shown).map_or_else(|| target(shown), |(process, _)| process);
 
-    // Where processes have different jobs, a minority of all of them would be an arbitrary mix.
-    let view = shown.recording().algorithm().view_spec();
-    if view.playground.target.is_some() || !view.tiers.is_empty() {
+    if has_different_jobs(shown) {
         return vec![first];
     }
 
     let count = shown.recording().plan().processes;
     let size = (count.saturating_sub(1) / 2).max(1);
     ProcessId::all(count).filter(|process| (process.0 + count - first.0) % count < size).collect()
+}
+
+/// Where processes have different jobs, a majority or a minority of all of them is an arbitrary mix.
+fn has_different_jobs(shown: &Shown) -> bool {
+    let view = shown.recording().algorithm().view_spec();
+    view.playground.target.is_some() || !view.tiers.is_empty()
 }
 
 pub(crate) fn update_split(player: &mut Player, message: SplitMessage) {

@@ -60,6 +60,7 @@ pub(crate) struct Key {
     limit: Option<u32>,
     is_watched: bool,
     has_goal: bool,
+    hides_future: bool,
 }
 
 pub(crate) type StoryCache = Cache<Key, Story>;
@@ -90,6 +91,7 @@ pub fn story(shown: &Shown) -> Option<Rc<Story>> {
         limit: shown.reveal_limit(),
         is_watched: shown.is_watched(),
         has_goal: shown.has_goal(),
+        hides_future: shown.hides_future(),
     };
     Some(shown.caches.story.get_or_compute(key, || if shown.is_watched() { watched(shown) } else { so_far(shown) }))
 }

@@ -292,16 +292,15 @@ pub fn script_moments(shown: &Shown) -> Vec<(String, EventPattern)> {
 pub(crate) fn edit_script(player: &mut Player, edit: ScriptMessage) {
     let mut script = player.recording().plan().script.clone();
     let absorbs_decisions = edit == ScriptMessage::Keep;
-    let decisions = without_redirections(player.recording());
-    let exists = |index: u32| (index as usize) < script.len();
+    let edited = match edit {
+        ScriptMessage::Move { cue, .. } | ScriptMessage::At { cue, .. } | ScriptMessage::Remove { cue } => Some(cue),
+        _ => None,
+    };
+    if edited.is_some_and(|index| index as usize >= script.len()) {
+        return player.refuse("That entry isn't in the script.".to_owned());
+    }
+    let decisions = without_redirections(player.recording(), edited);
     match edit {
-        ScriptMessage::Move { cue: entry_index, .. }
-        | ScriptMessage::At { cue: entry_index, .. }
-        | ScriptMessage::Remove { cue: entry_index }
-            if !exists(entry_index) =>
-        {
-            return player.refuse("That entry isn't in the script.".to_owned());
-        }
         ScriptMessage::Move { cue: entry_index, event } => {
             let at = player.recording().row(event.min(player.recording().last())).map_or(Time::ZERO, |row| row.at);
             let entry = script.remove(entry_index as usize);

@@ -80,16 +80,16 @@ pub(crate) fn with_redirections(recording: Recording) -> Recording {
 }
 
 /// The run's decisions, with an ordinary request in place of each redirection, which wouldn't survive a new script.
-pub(crate) fn without_redirections(recording: &Recording) -> Vec<Decision> {
-    let mut decisions = recording.decisions().to_vec();
-    for decision in &mut decisions {
-        if let Action::Directive(Directive::Redirect { entry, to }) = decision.action
-            && let Some(request) = recording.head().redirected_request(entry, to)
-        {
-            decision.action = request;
+/// The redirection of the entry `edited` is left out, because the new script decides whether and when that is made.
+pub(crate) fn without_redirections(recording: &Recording, edited: Option<u32>) -> Vec<Decision> {
+    let plain = |decision: &Decision| match decision.action {
+        Action::Directive(Directive::Redirect { entry, .. }) if edited == Some(entry) => None,
+        Action::Directive(Directive::Redirect { entry, to }) => {
+            Some(Decision { after: decision.after, action: recording.head().redirected_request(entry, to)? })
         }
-    }
-    decisions
+        _ => Some(decision.clone()),
+    };
+    recording.decisions().iter().filter_map(plain).collect()
 }
 
 /// A request of the script that the story makes after the first move.

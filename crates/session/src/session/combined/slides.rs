@@ -86,12 +86,11 @@ pub(crate) fn current_words(player: &Player, learning: &Learning, item: &Lecture
 
     // On the screen, a verdict can stand in for the headline, but no one answers a page.
     let title = [vec![shown.card().name.to_owned()], heading.title.clone()].concat().join(" · ");
-    let Heading { headline, detail, .. } =
-        if heading.headline.is_empty() { Heading::of_sentences(&heading.detail) } else { heading };
+    let heading = if heading.headline.is_empty() { Heading::of_sentences(&heading.detail) } else { heading };
     PageWords {
         title,
-        headline,
-        detail,
+        detail: heading.second_line(),
+        headline: heading.headline,
         names: shown.bold_names(),
         choices,
         keeps_letters: shown.questions.active.is_none(),

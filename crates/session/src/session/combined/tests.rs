@@ -170,7 +170,7 @@ fn during_playback_the_text_stays_at_the_latest_key_step() {
         if stops.contains(&event) {
             expected = watched_text_at(&session, event).0;
         }
-        let is_resting = heading(&session).brief.unwrap().past_time.is_some();
+        let is_resting = heading(&session).is_resting;
         assert_eq!((&heading(&session).headline, is_resting), (&expected, !stops.contains(&event)), "step {event}");
     }
 }

@@ -8,6 +8,7 @@ use crate::player::run_page::heading::narration::{WatchView, described_step, ste
 use crate::player::run_page::heading::parameters::parameters_text;
 use crate::player::run_page::picture::marks::is_playhead_away_from;
 use crate::player::run_page::playground::headline;
+use crate::player::run_page::story::story;
 use crate::player::shown::Shown;
 use crate::scene::words::telling::MAX_SENTENCE_CHARS;
 
@@ -22,6 +23,8 @@ pub struct Heading {
     pub detail: String,
     /// It's set in a story or a free run, whose heading shows one sentence at a time.
     pub brief: Option<Brief>,
+    /// Whether a later event has happened than the one that the headline is about.
+    pub is_resting: bool,
 }
 
 /// What goes with the one sentence of a brief heading.
@@ -37,19 +40,27 @@ pub struct Brief {
 
 impl Brief {
     pub(crate) fn about(shown: &Shown, event: u32) -> Brief {
-        let past_time = (event < shown.playback.event).then(|| time_of(shown.recording(), event));
+        // An opening describes the whole run, not a moment.
+        let is_opening = event == 0 || story(shown).is_some_and(|story| story.start == event);
+        let past_time = (event < shown.playback.event && !is_opening).then(|| time_of(shown.recording(), event));
         Brief { event, past_time, is_at_rest: false }
     }
 
-    pub fn remark(self) -> &'static str {
+    fn remark(self) -> &'static str {
         if self.is_at_rest { "Nothing else will happen until your next move." } else { "" }
+    }
+
+    /// The small print after the sentence.
+    pub fn note(self) -> String {
+        let time = self.past_time.map(|time| format!("That was at {time}.")).unwrap_or_default();
+        join_sentences(&[&time, self.remark()])
     }
 }
 
 impl Heading {
     pub fn new(title: impl IntoIterator<Item = String>, (headline, detail): (String, String)) -> Heading {
         let title = title.into_iter().filter(|part| !part.is_empty()).collect();
-        Heading { title, verdict: None, headline, detail, brief: None }
+        Heading { title, headline, detail, ..Heading::default() }
     }
 
     /// A heading without a title line, whose headline is the first of these sentences.
@@ -71,10 +82,15 @@ impl Heading {
         join_sentences(&[self.verdict_text(), &self.headline, &self.detail, self.brief.map_or("", Brief::remark)])
     }
 
+    /// Everything after the headline, for a picture or a slide, which has no *Why?* to click.
+    pub fn second_line(&self) -> String {
+        join_sentences(&[&self.brief.map(Brief::note).unwrap_or_default(), &self.detail])
+    }
+
     /// What a screen reader announces. That includes the explanation only if it's on screen.
     pub fn announcement(&self, shown: &Shown) -> String {
         match self.brief {
-            Some(brief) if !shown.view.explains => join_sentences(&[&self.headline, brief.remark()]),
+            Some(brief) if !shown.shows_why() => join_sentences(&[&self.headline, brief.remark()]),
             _ => self.spoken(),
         }
     }
@@ -108,14 +124,21 @@ impl Heading {
         let (headline, detail) = watched_text(shown);
         // The player's owner can put its own question in place of the step.
         let detail = if headline == view.sentence { detail } else { String::new() };
-        let brief = shown.tells_one_sentence().then(|| Brief::about(shown, described_step(shown)));
-        Heading { brief, ..Heading::under_context(shown, &view.context_line, (view.sentence.clone(), detail)) }
+        let step = described_step(shown);
+        let brief = shown.tells_one_sentence().then(|| Brief::about(shown, step));
+        let is_resting = shown.is_watched() && !shown.has_goal() && step < shown.playback.event;
+        Heading {
+            brief,
+            is_resting,
+            ..Heading::under_context(shown, &view.context_line, (view.sentence.clone(), detail))
+        }
     }
 
     /// The heading of a playground.
     pub fn of_playground(shown: &Shown) -> Heading {
         let title = [headline::title(shown), parameters_text(shown)];
-        Heading { brief: Some(headline::brief(shown)), ..Heading::new(title, headline::text(shown)) }
+        let (brief, is_resting) = (Some(headline::brief(shown)), headline::is_resting(shown));
+        Heading { brief, is_resting, ..Heading::new(title, headline::text(shown)) }
     }
 
     fn under_context(shown: &Shown, context: &str, text: (String, String)) -> Heading {

@@ -1,4 +1,4 @@
-//! The narration of a run: its headline and second line.
+//! The narration of a run: its headline and the explanation that follows.
 
 use crate::catalog::listing::listed_scenario;
 use crate::player::PlayerInput;

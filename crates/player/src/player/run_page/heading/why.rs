@@ -2,6 +2,7 @@
 
 use crate::player::Player;
 use crate::player::run_page::drawer::code::pseudocode_at;
+use crate::player::run_page::story::story;
 use crate::player::shown::Shown;
 use crate::scene::input::scene_input::Selection;
 
@@ -29,8 +30,11 @@ pub(crate) fn explain(player: &mut Player, event: Option<u32>) {
     }
 }
 
-/// The lines of the pseudocode that this event went through.
+/// The lines of the pseudocode that this event went through. A story's first sentence isn't about a step, so it has none.
 pub fn executed_lines(shown: &Shown, event: u32) -> Vec<&str> {
+    if story(shown).is_some_and(|story| story.start == event) {
+        return Vec::new();
+    }
     let lines = pseudocode_at(shown, event).into_iter().flat_map(|(_, lines)| lines);
     lines.filter(|line| line.lit).map(|line| line.text).collect()
 }

@@ -151,18 +151,18 @@ pub fn current_heading(player: &Player, task: Option<String>, view: Option<Watch
         return [algorithm_heading(shown), sentence.to_owned(), line.to_owned()];
     }
     if shown.is_live() {
-        let (headline, second_line) = headline::text(shown);
-        return [figure_title(shown, &headline::title(shown)), headline, second_line];
+        let heading = Heading::of_playground(shown);
+        return [figure_title(shown, &headline::title(shown)), heading.headline.clone(), heading.second_line()];
     }
     match (task, view) {
         (Some(sentence), _) => [algorithm_heading(shown), sentence, String::new()],
         (None, Some(view)) => {
-            let Heading { headline, detail, .. } = Heading::of_run(player, &view);
+            let heading = Heading::of_run(player, &view);
             // Away from the page, a picture needs its run's title too.
             let subject = shown.subject();
             let title =
                 if view.context_line == subject { subject } else { format!("{subject} · {}", view.context_line) };
-            [figure_title(shown, &title), headline, detail]
+            [figure_title(shown, &title), heading.headline.clone(), heading.second_line()]
         }
         (None, None) => step_heading(shown, shown.playback.event),
     }

@@ -1,4 +1,4 @@
-//! The headline of a playground, which always describes the moment that the picture shows.
+//! The headline of a playground, which is about the latest narrated event.
 //!
 //! At a narrated event, the clock holds until the sentence has been read. The sentence then stays until there is
 //! another, and the heading says when it was true.
@@ -64,7 +64,7 @@ pub fn told(shown: &Shown) -> Option<&Told> {
 }
 
 /// Whether a later event has happened than the one that the headline is about.
-pub(super) fn is_resting(shown: &Shown) -> bool {
+pub(crate) fn is_resting(shown: &Shown) -> bool {
     told(shown).map_or(start(shown), |told| told.event) < shown.playback.event
 }
 
