@@ -1,4 +1,4 @@
-// The frames of a running playground, for `cargo xtask bench-web --only playground`, `--only clocks`, and `--only longPlaygrounds`.
+// The frames of a running playground, for `cargo xtask bench-web --only playground`, `--only stories`, `--only clocks`, and `--only longPlaygrounds`.
 
 import { open, orrery, painted, press } from "./harness.mjs";
 import { playgroundPath, speedMenu, storyPath } from "./live.mjs";
@@ -12,11 +12,16 @@ async function countFrames(seconds) {
   return frames;
 }
 
-/** The main thread's processor time for a frame, including layout and painting. */
-async function timeFrames(page, context, runs, seconds = SECONDS) {
+/** Returns a function that reads the main thread's processor time so far, including layout and painting. */
+async function processorClock(page, context) {
   const session = await context.newCDPSession(page);
   await session.send("Performance.enable", { timeDomain: "threadTicks" });
-  const busy = async () => (await session.send("Performance.getMetrics")).metrics.find(({ name }) => name === "TaskDuration").value * 1000;
+  return async () => (await session.send("Performance.getMetrics")).metrics.find(({ name }) => name === "TaskDuration").value * 1000;
+}
+
+/** The processor time for a frame. */
+async function timeFrames(page, context, runs, seconds = SECONDS) {
+  const busy = await processorClock(page, context);
   const values = [];
   for (let run = 0; run < runs; run++) {
     const before = await busy();
@@ -66,6 +71,36 @@ export async function playgroundFrames(site, runs, algorithms) {
   const slowest = algorithms[values.indexOf(Math.max(...values))];
   rows.push({ what: `a frame of each playground's first experiment (slowest: ${slowest})`, unit: "ms", target: "≤ 8", values });
   return rows;
+}
+
+/** Runs in the page. Clicks a button of the bar this many times, and waits for each result to be drawn. */
+async function clickInBar([name, count]) {
+  for (let click = 0; click < count; click++) {
+    const buttons = [...document.querySelectorAll(".bar button")];
+    buttons.find((button) => (button.ariaLabel ?? button.textContent).startsWith(name)).dispatchEvent(new MouseEvent("click", { bubbles: true }));
+    await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+  }
+}
+
+/** The processor time for a step in each first story, and for a crash, which works out the whole what-if. */
+export async function storyActions(site, algorithms) {
+  const actions = [["a step", "Forward one step", 3], ["a crash", "Crash", 1]].map(([what, button, count]) => ({ what, button, count, values: [] }));
+  for (const algorithm of algorithms) {
+    const { page, context } = await open(site, { width: 1366, height: 657, view: null, path: storyPath(algorithm) });
+    await painted(page);
+    await page.waitForLoadState("networkidle");
+    const busy = await processorClock(page, context);
+    for (const { button, count, values } of actions) {
+      const before = await busy();
+      await page.evaluate(clickInBar, [button, count]);
+      values.push(((await busy()) - before) / count);
+    }
+    await context.close();
+  }
+  return actions.map(({ what, count, values }) => {
+    const slowest = algorithms[values.indexOf(Math.max(...values))];
+    return { what: `${what} in each first story (slowest: ${slowest})`, unit: "ms", target: count > 1 ? "≤ 16" : "", values };
+  });
 }
 
 /** A frame with each kind of clock, early and late in a small run, and in a large one. */

@@ -10,7 +10,7 @@ import { command, DIST, HAS_GPU_PROCESS, SINGLE_FILE, onDisk, jsonLines, marks a
 import { shippedTitles } from "./texts.mjs";
 import { assignments } from "./bench-assignments.mjs";
 import { typing } from "./bench-typing.mjs";
-import { clockFrames, longPlaygrounds, playgroundFrames } from "./bench-playground.mjs";
+import { clockFrames, longPlaygrounds, playgroundFrames, storyActions } from "./bench-playground.mjs";
 import { checksOnCores } from "./bench-workers.mjs";
 import { problems } from "./bench-problems.mjs";
 import { shippedStory } from "./texts.mjs";
@@ -843,6 +843,7 @@ function print(rows) {
 }
 
 const playground = (site) => playgroundFrames(site, RUNS, Object.keys(shippedTitles()));
+const stories = (site) => storyActions(site, Object.keys(shippedTitles()));
 const clocks = (site) => clockFrames(site, RUNS);
 const workers = (site) => checksOnCores(site, RUNS);
 
@@ -859,6 +860,7 @@ const MEASURES = [
   cones,
   watching,
   playground,
+  stories,
   clocks,
   longPlaygrounds,
   assignments,

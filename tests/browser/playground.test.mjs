@@ -60,12 +60,14 @@ test("the first story plays by itself and pauses at its ending, and the button a
   const question = await title();
   assert.match(question, /\?$/);
   assert.equal(await page.locator(".stop-label").last().textContent(), "", "a later step has no label yet");
-  await untilHeadline(page, /^Client 2 receives a DIE/);
+  await untilHeadline(page, /^Client 2 aborts because/);
   assert.equal(await page.locator("h1 .is-told").textContent(), "Client 2");
   assert.match(await page.locator("#state-picture").textContent(), /shared/);
+  await clickButton(page, "Back one step");
   const color = (selector) => page.locator(selector).first().evaluate((element) => getComputedStyle(element).color);
   assert.equal(await page.locator("h1 .colored.magenta").first().textContent(), "DIE");
   assert.notEqual(await color("h1 .colored.magenta"), await color("h1"), "a rejection has the color of its capsule");
+  await clickButton(page, /^Play$/);
   await untilHeadline(page, /^The result is x = 2 and y = 1/);
   assert.match(await page.locator("[role=status][aria-live]").first().textContent(), /^The result is x = 2 and y = 1/);
 

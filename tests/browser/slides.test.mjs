@@ -39,7 +39,7 @@ test("the key events are previewed and saved as one 16:9 page each, and the tabl
     })),
   );
   assert.equal(slides.length, keyEvents);
-  assert.match(slides[0].title, /sends PREPARE/);
+  assert.match(slides[0].title, /completes a quorum/);
   assert.match(slides.at(-1).title, /is chosen/);
   assert.equal(slides[0].table.length, 1);
   for (const [index, slide] of slides.entries()) {

@@ -45,13 +45,13 @@ test("the list of events is a list, tells every event in words and leads there",
 test("the scrubber moves the playhead, by pointer and by key", async () => {
   const { page, context, faults } = await open(site);
   const mark = (name) => page.getByRole("list", { name: "Key steps" }).getByRole("button", { name });
-  await mark("x=1 committed").click();
+  await mark("D: commits x=3").click();
   await painted(page);
-  assert.equal(await orrery(page, "event"), 24);
-  await mark("A elected").press("Enter");
+  assert.equal(await orrery(page, "event"), 47);
+  await mark("D: wins term 2").press("Enter");
   await painted(page);
   const { event, events } = await where(page);
-  assert.ok(event > 0 && event < 24, `step ${event}`);
+  assert.ok(event > 0 && event < 47, `step ${event}`);
   const at = async (...keys) => {
     await press(page, ...keys);
     return orrery(page, "event");
