@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { addressed, axe, goTo, open, openTool, orrery, overflow, painted, press, ready, start, where } from "./harness.mjs";
-import { centerOf, chips, chooseAt, chooseStory, clickAt, clickButton, elapse, headline, isRunning, keySteps, openPlayground, playgroundPath, speedMenu, splitNetwork, stateTable, storyPath, verdicts } from "./live.mjs";
+import { centerOf, chips, chooseAt, chooseStory, clickAt, clickButton, elapse, headline, isRunning, keySteps, openPlayground, speedMenu, splitNetwork, stateTable, storyPath, verdicts } from "./live.mjs";
 
 let site;
 before(async () => (site = await start()));

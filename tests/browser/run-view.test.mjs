@@ -24,13 +24,6 @@ const picture = (page) => page.locator(".sheet canvas").boundingBox();
 const table = (page) => page.getByRole("table", { name: "State of the processes" });
 const focused = (page) => page.evaluate(() => document.activeElement.id);
 
-/** Whether an element ends before the now line, which is where the state table begins. */
-async function isClearOfTable(page, element) {
-  const [box, disc] = [await element.boundingBox(), await page.locator("#mark-process-0").boundingBox()];
-  const isPhone = page.viewportSize().width <= 720;
-  return isPhone ? box.y >= 0 && box.y + box.height <= disc.y : box.x >= 0 && box.x + box.width <= disc.x;
-}
-
 for (const [name, screen] of Object.entries(SCREENS)) {
   test(`on ${name}, the picture stays in place at every step, and nothing covers the table`, async () => {
     const { page, context, faults } = await watch("raft", "deposed-leader", 0, screen);

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { open, openTool, orrery, overflow, painted, press, start } from "./harness.mjs";
-import { firstQuestion, narrates, shippedStory } from "./texts.mjs";
+import { firstQuestion, shippedStory } from "./texts.mjs";
 
 const STORY = shippedStory("consensus/raft", "cold-start");
 const [TIMEOUT, ELECTED] = ["B times out", "becomes the leader of term 1"];

@@ -153,6 +153,15 @@ fn a_move_without_consequences_says_so() {
 }
 
 #[test]
+fn a_fault_after_the_last_event_is_not_said_to_be_harmless() {
+    let mut player = scenario("chandy-lamport", "two-banks");
+    let end = player.recording().last();
+    go_to(&mut player, end);
+    inject(&mut player, Fault::Isolate { group: vec![A] });
+    assert!(what_if(&player).unwrap().conclusion.starts_with("Nothing follows your move"));
+}
+
+#[test]
 fn a_result_that_the_picture_does_not_show_yet_is_said_to_come_eventually() {
     let mut player = first_story("floodset");
     go_to(&mut player, 10);

@@ -115,7 +115,7 @@ impl App {
             let is_live = session.borrow().is_live();
             let is_animating = !is_live && canvas.tick(&session.borrow(), elapsed_ms);
             if is_live && frames.needs_paint {
-                canvas.paint(&session.borrow());
+                canvas.paint_live(&session.borrow());
             }
             drop(painter);
             if let Some(message) = frames.due.take() {

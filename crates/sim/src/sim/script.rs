@@ -136,12 +136,16 @@ impl World {
         Some(Action::Request { process, offer, argument })
     }
 
-    /// Gives up on this entry, which is about to be skipped, so that the script doesn't make its request a second time.
-    pub(super) fn skip_entry(&mut self, index: u32) {
+    /// Makes this entry's request at another process.
+    pub(super) fn redirect(&mut self, index: u32, process: ProcessId, step: &mut Step) -> Result<(), Refusal> {
+        let request = self.redirected_request(index, process).ok_or(Refusal::NoOffer)?;
+
+        // If the entry is only about to be skipped, that has to happen now, or the script could still make it too.
         if self.skipped_entries.find(index).is_none() {
             let next = self.search_script(self.next_unscripted_time(), Some(index));
             self.advance_script(next.script_index, next.triggered_count, next.skipped);
         }
+        self.apply(&request, Cause::Script, step)
     }
 
     /// Why the script can't do this now. Checking a redirection searches the script, so it can't be a part of it.

@@ -165,11 +165,7 @@ impl World {
     pub fn apply(&mut self, action: &Action, cause: Cause, step: &mut Step) -> Result<(), Refusal> {
         self.refusal(action).map_or(Ok(()), Err)?;
         match action {
-            Action::Directive(Directive::Redirect { entry, to }) => {
-                let request = self.redirected_request(*entry, *to).ok_or(Refusal::NoOffer)?;
-                self.skip_entry(*entry);
-                return self.apply(&request, Cause::Script, step);
-            }
+            Action::Directive(Directive::Redirect { entry, to }) => return self.redirect(*entry, *to, step),
             Action::Directive(directive) => {
                 self.apply_directive(*directive, cause, step);
                 step.act = Some(action.clone());

@@ -131,6 +131,13 @@ impl PictureCanvas {
         self.motion.is_animating()
     }
 
+    /// Draws a frame of a playground, unless it's paused and a render has just drawn the same picture.
+    pub fn paint_live(&mut self, full_session: &Session) {
+        if self.just_painted.take() != Some(self.pointed_at()) || full_session.playback.playing {
+            self.paint(full_session);
+        }
+    }
+
     /// Paints right after a render, so that the buttons over the picture are in place before the next frame.
     pub fn paint_after_render(&mut self, full_session: &Session) {
         self.paint(full_session);

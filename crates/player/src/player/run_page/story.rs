@@ -128,8 +128,8 @@ fn watched(shown: &Shown) -> Story {
     steps.retain(|step| step.event > start);
 
     // In a challenge, each key step is a chance to make a move.
-    let events = steps.iter().map(|step| step.event);
-    let pauses = if shown.has_goal() { events.collect() } else { events.last().into_iter().collect() };
+    let mut events = steps.iter().map(|step| step.event);
+    let pauses = if shown.has_goal() { events.collect() } else { events.next_back().into_iter().collect() };
     Story { start, steps, pauses, moves: Vec::new(), rehearsal: None }
 }
 

@@ -97,7 +97,13 @@ impl WhatIf {
         let first_difference = other_outcome.or_else(other_step);
         let difference_at = first_difference.as_ref().map(|difference| difference.event);
         let subject = if moves.len() > 1 { "moves" } else { "move" };
-        let conclusion = change.unwrap_or_else(|| format!("Your {subject} didn’t change the outcome."));
+
+        // Otherwise, a fault that no process ever notices would look like one that the algorithm tolerates.
+        let is_unnoticed = runs.changed.recording.last() == last_move && runs.changed.recording.head().is_over();
+        let conclusion = change.unwrap_or_else(|| match is_unnoticed {
+            true => format!("Nothing follows your {subject}, because no messages or timers are pending."),
+            false => format!("Your {subject} didn’t change the outcome."),
+        });
         WhatIf {
             steps: steps::steps(&runs.changed.recording, story, &moves, difference_at, ends_at),
             causal_path: difference::causal_path(&runs, &comparison, &moves, difference_at),
