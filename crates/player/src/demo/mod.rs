@@ -15,7 +15,6 @@ use crate::player::message::{ActMessage, PlayButton, PlayMessage};
 use crate::player::run_page::picture::outline::outline;
 use crate::player::run_page::playground::buttons::button;
 use crate::player::run_page::playground::clock::{is_full, is_request_due, live_clock, motion};
-use crate::player::run_page::playground::experiment::key_events;
 use crate::player::run_page::playground::headline;
 use crate::scene::draw::display_list::DisplayList;
 use crate::sim::Action;
@@ -41,7 +40,6 @@ fn live_options(player: &Player, screen: Screen) -> RunOptions {
         clock: Some(live_clock(player)),
         told_process: headline::told(player).and_then(|told| told.process),
         motion: motion(player),
-        key_events: key_events(player),
         ..RunOptions::default()
     }
 }

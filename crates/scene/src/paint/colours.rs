@@ -35,7 +35,7 @@ impl Colours {
     pub fn system(ink: &str, background: &str, accent: &str) -> Colours {
         let colour = |tone: Tone| {
             let colour = match tone {
-                Tone::Focus => accent,
+                Tone::Focus | Tone::Halo => accent,
                 Tone::Canvas | Tone::Panel | Tone::Raised | Tone::Selection => background,
                 Tone::Tint(_) | Tone::Wash(_) | Tone::OnHue(_) => background,
                 _ => ink,

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use crate::player::Shown;
 use crate::player::message::PinMessage;
 use crate::scene::run_view::options::Picture;
+use crate::scene::words::sentence::capital;
 use crate::session::Input;
 use crate::ui::tools;
 use crate::ui::widgets::cached::cached;
@@ -14,6 +15,7 @@ use crate::ui::widgets::cached::cached;
 const TIMELINE_ICON: &str = "M1 3H15M1 13H15M4 3L8 13L12 3";
 const NETWORK_ICON: &str = "M7 5L4 10M9 5L12 10M5 12H11M6 3.5a2 2 0 1 0 4 0a2 2 0 1 0-4 0M1 12a2 2 0 1 0 4 0a2 2 0 1 0-4 0M11 12a2 2 0 1 0 4 0a2 2 0 1 0-4 0";
 const STATE_ICON: &str = "M2 2H7V7H2ZM9 2H14V7H9ZM2 9H7V14H2ZM9 9H14V14H9Z";
+const CELLS_ICON: &str = "M1 2H14V7H1ZM5.5 2V7M10 2V7M1 9H10V14H1ZM5.5 9V14";
 const CHART_ICON: &str = "M2 2V14H14M4 11L7 6L10 9L14 3";
 const WIDE_ICON: &str = "M1 8H15M4 5L1 8L4 11M12 5L15 8L12 11";
 const TABLE_ICON: &str = "M2 3H14V13H2ZM2 6.5H14M2 10H14M6 3V13";
@@ -50,6 +52,9 @@ pub fn picture_switch(shown: &Shown, dispatch: &Callback<Input>) -> Html {
         }
         if shown.has_wide_network() {
             side.push(choice("Wide", WIDE_ICON, pane == Some(Picture::Wide), Picture::Wide));
+        }
+        if let Some(label) = shown.shared_cells() {
+            side.push(choice(&capital(label), CELLS_ICON, pane == Some(Picture::Cells), Picture::Cells));
         }
         side.extend(state);
         side.push(choice("Table", TABLE_ICON, pane.is_none(), Picture::Network));

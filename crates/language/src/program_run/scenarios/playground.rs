@@ -34,7 +34,7 @@ pub struct PlaygroundSection {
 /// What is beside the network at first.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Beside {
-    /// The state picture, or the table if there is none.
+    /// The state picture, or else the cells that several processes have, or else the table.
     #[default]
     Picture,
     Table,

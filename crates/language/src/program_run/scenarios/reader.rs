@@ -176,6 +176,13 @@ fn copy_plan(scenario: &mut ProgramScenario, id: &str, earlier: &[ProgramScenari
 
 fn read_setting(scenario: &mut ProgramScenario, names: &ProgramNames, statement: Statement<'_>) -> Parsed<()> {
     let (plan, (keyword, rest)) = (&mut scenario.plan, statement.keyword());
+    let rest = match (keyword, &split_unquoted(rest, " recalls ")[..]) {
+        ("ending", &[text, event]) if text.starts_with('"') => {
+            scenario.recalls = Some((statement.line, integer(event)?));
+            text
+        }
+        _ => rest,
+    };
     let rest = match (keyword, &split_unquoted(rest, " at ")[..]) {
         ("ending", &[text, event]) if text.ends_with('"') => {
             scenario.ends_at = Some((statement.line, integer(event)?));

@@ -42,6 +42,8 @@ pub struct ProgramScenario {
     pub ending: String,
     /// The event at which the ending is shown, with its line, if the scenario states it.
     pub(super) ends_at: Option<(u16, u32)>,
+    /// The earlier landmark whose state is shown beside the ending, with its line, if the scenario states it.
+    pub(super) recalls: Option<(u16, u32)>,
     pub annotations: Vec<Annotation>,
     /// The turning points that the Timeline calls out, in the order of their events.
     pub landmarks: Vec<Annotation>,
@@ -148,6 +150,7 @@ impl ProgramScenario {
             look: String::new(),
             ending: String::new(),
             ends_at: None,
+            recalls: None,
             annotations: Vec::new(),
             landmarks: Vec::new(),
             questions: Vec::new(),
@@ -179,6 +182,11 @@ impl ProgramScenario {
     /// The event at which the ending is shown, if the scenario states it.
     pub fn stated_ending(&self) -> Option<u32> {
         self.ends_at.map(|(_, event)| event)
+    }
+
+    /// The event of the landmark that the ending recalls.
+    pub fn recalled_event(&self) -> Option<u32> {
+        self.recalls.map(|(_, event)| event)
     }
 
     /// The property that it expects to be violated.
@@ -246,6 +254,13 @@ impl ProgramScenario {
         for (text, (line, event)) in texts.filter(|&(_, (_, event))| event == 0 || is_over && event > last) {
             let expected = format!("the {text} to be at an event from 1 to {last}");
             let problem = ScenarioProblem::Unmet { expected, found: format!("it is at event {event}") };
+            errors.push(ScenarioError { line, problem });
+        }
+        if let Some((line, event)) =
+            self.recalls.filter(|(_, event)| self.landmarks.iter().all(|it| it.event != *event))
+        {
+            let expected = "the ending to recall the event of a landmark".to_owned();
+            let problem = ScenarioProblem::Unmet { expected, found: format!("event {event} has no landmark") };
             errors.push(ScenarioError { line, problem });
         }
         let mut statistics = Vec::new();

@@ -3,7 +3,7 @@
 use crate::scene::run_view::figure::Figure;
 use crate::scene::run_view::moments::state_panel;
 use crate::scene::run_view::network::network_view;
-use crate::scene::run_view::options::{RunOptions, Screen};
+use crate::scene::run_view::options::{Pane, RunOptions, Screen};
 use crate::scene::run_view::run_view;
 use crate::scene::run_view::state::state_figure;
 use crate::scene::words::generic::message_name;
@@ -95,7 +95,11 @@ impl LiveFigure {
         let is_phone = screen == Screen::Phone;
         let size = |height: f32| if is_phone { (NARROW, height) } else { (WIDE, HEIGHTS[0]) };
         let network = |screen: Screen, has_state_beside: bool, size: (f32, f32)| {
-            let options = RunOptions { has_state_beside, hides_table: !has_state_beside, ..self.options(screen) };
+            let options = RunOptions {
+                pane: has_state_beside.then_some(Pane::State),
+                hides_table: !has_state_beside,
+                ..self.options(screen)
+            };
             network_view(&input, &outline(&self.player), &options, size).list
         };
         match self.spec.view {

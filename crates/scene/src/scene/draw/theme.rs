@@ -69,6 +69,8 @@ pub enum Tone {
     Hairline,
     Focus,
     Selection,
+    /// The yellow around what has just changed. No text is written on it, so it can stay bright in the dark.
+    Halo,
     /// The data colour: at least 3:1 on every surface.
     Hue(Hue),
     /// 16 % of the hue: pills, cells, discs. Ink is the text on it.
@@ -82,12 +84,12 @@ pub enum Tone {
 }
 
 impl Tone {
-    pub const COUNT: usize = 9 + 5 * 6 + 2 * 8;
+    pub const COUNT: usize = 10 + 5 * 6 + 2 * 8;
 
     /// The tones that have a color of their own.
     pub fn all() -> impl Iterator<Item = Tone> {
-        use Tone::{Canvas, Focus, Hairline, Ink0, Ink1, Ink2, Panel, Raised, Selection};
-        let plain = [Ink0, Ink1, Ink2, Canvas, Panel, Raised, Hairline, Focus, Selection];
+        use Tone::{Canvas, Focus, Hairline, Halo, Ink0, Ink1, Ink2, Panel, Raised, Selection};
+        let plain = [Ink0, Ink1, Ink2, Canvas, Panel, Raised, Hairline, Focus, Selection, Halo];
         let hued = [Tone::Hue as fn(Hue) -> Tone, Tone::Tint, Tone::Wash, Tone::TextHue, Tone::OnHue];
         let hued = hued.into_iter().flat_map(|tone| Hue::MAIN.map(tone));
         plain.into_iter().chain(hued).chain(Hue::OF_MESSAGES.map(Tone::TextHue)).chain(Hue::OF_MESSAGES.map(Tone::Tint))
@@ -115,13 +117,14 @@ impl Tone {
             Tone::Hairline => 6,
             Tone::Focus => 7,
             Tone::Selection => 8,
-            Tone::TextHue(hue) if let Some(index) = hue.message_index() => 39 + index,
-            Tone::Tint(hue) if let Some(index) = hue.message_index() => 47 + index,
-            Tone::Hue(hue) => 9 + hue as usize,
-            Tone::Tint(hue) => 15 + hue as usize,
-            Tone::Wash(hue) => 21 + hue as usize,
-            Tone::TextHue(hue) => 27 + hue as usize,
-            Tone::OnHue(hue) => 33 + hue as usize,
+            Tone::Halo => 9,
+            Tone::TextHue(hue) if let Some(index) = hue.message_index() => 40 + index,
+            Tone::Tint(hue) if let Some(index) = hue.message_index() => 48 + index,
+            Tone::Hue(hue) => 10 + hue as usize,
+            Tone::Tint(hue) => 16 + hue as usize,
+            Tone::Wash(hue) => 22 + hue as usize,
+            Tone::TextHue(hue) => 28 + hue as usize,
+            Tone::OnHue(hue) => 34 + hue as usize,
         }
     }
 
@@ -149,6 +152,7 @@ impl Tone {
             Tone::Hairline => "--hairline".into(),
             Tone::Focus => "--focus".into(),
             Tone::Selection => "--selection".into(),
+            Tone::Halo => "--halo".into(),
             Tone::Hue(hue) => format!("--hue-{}", hue.name()),
             Tone::Tint(hue) => format!("--tint-{}", hue.name()),
             Tone::Wash(hue) => format!("--wash-{}", hue.name()),
@@ -169,7 +173,7 @@ pub enum Theme {
 }
 
 struct Palette {
-    plain: [&'static str; 9],
+    plain: [&'static str; 10],
     /// Hue, tint, wash, text, on; each in the order of [`Hue::MAIN`].
     hued: [[&'static str; 6]; 5],
     /// Text and tint, each in the order of [`Hue::OF_MESSAGES`].
@@ -177,7 +181,9 @@ struct Palette {
 }
 
 const LIGHT: Palette = Palette {
-    plain: ["#14202B", "#465464", "#64707E", "#FFFFFF", "#F5F7FA", "#EDF0F4", "#C9D1DA", "#0B57D0", "#FFE58A"],
+    plain: [
+        "#14202B", "#465464", "#64707E", "#FFFFFF", "#F5F7FA", "#EDF0F4", "#C9D1DA", "#0B57D0", "#FFE58A", "#FFDB5C",
+    ],
     hued: [
         ["#2B7CF0", "#A8800F", "#44795C", "#8C1B05", "#C92C92", "#323C48"],
         ["#DDEAFD", "#F1EBD9", "#E1EAE5", "#EDDBD7", "#F6DDEE", "#DEE0E2"],
@@ -192,7 +198,9 @@ const LIGHT: Palette = Palette {
 };
 
 const DARK: Palette = Palette {
-    plain: ["#EDF2F7", "#AEBBC8", "#8E9BA8", "#0F141A", "#171F28", "#202A35", "#35424F", "#8AB4FF", "#5A4A00"],
+    plain: [
+        "#EDF2F7", "#AEBBC8", "#8E9BA8", "#0F141A", "#171F28", "#202A35", "#35424F", "#8AB4FF", "#5A4A00", "#FFE58A",
+    ],
     hued: [
         ["#1590EE", "#F4CE2E", "#63EDBA", "#F0471C", "#B26C90", "#C8D4E6"],
         ["#10283C", "#34321D", "#1C3734", "#331C1A", "#29222D", "#2D333B"],
@@ -207,7 +215,9 @@ const DARK: Palette = Palette {
 };
 
 const PROJECTOR: Palette = Palette {
-    plain: ["#14202B", "#2F3B48", "#465464", "#FFFFFF", "#F5F7FA", "#EDF0F4", "#AAB4C0", "#0B57D0", "#FFE58A"],
+    plain: [
+        "#14202B", "#2F3B48", "#465464", "#FFFFFF", "#F5F7FA", "#EDF0F4", "#AAB4C0", "#0B57D0", "#FFE58A", "#FFDB5C",
+    ],
     hued: [
         ["#1463E0", "#8A6800", "#36704F", "#760F00", "#B8187F", "#151C24"],
         ["#D9E6FA", "#ECE7D6", "#DFE8E3", "#E9D9D6", "#F4DAEB", "#DADBDC"],
@@ -229,9 +239,9 @@ impl Theme {
             Theme::Projector => &PROJECTOR,
         };
         match tone.index() {
-            plain @ 0..9 => palette.plain[plain],
-            hued @ 9..39 => palette.hued[(hued - 9) / 6][(hued - 9) % 6],
-            of_message => palette.of_messages[(of_message - 39) / 8][(of_message - 39) % 8],
+            plain @ 0..10 => palette.plain[plain],
+            hued @ 10..40 => palette.hued[(hued - 10) / 6][(hued - 10) % 6],
+            of_message => palette.of_messages[(of_message - 40) / 8][(of_message - 40) % 8],
         }
     }
 

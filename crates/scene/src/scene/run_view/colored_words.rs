@@ -21,7 +21,8 @@ pub fn colored_words(input: &SceneInput<'_>, outline: &Outline, has_fills: bool)
 
     // A reply has the color of its request, so the step's own message decides, or else the newest of its kind.
     let recent = (sent.saturating_sub(MAX_MESSAGES_READ)..sent).rev().filter_map(|serial| recording.message(serial));
-    for row in input.newest_message().into_iter().chain(recent) {
+    let has_colors = !has_fills || !outline.samples.parts.has_colors;
+    for row in input.newest_message().into_iter().chain(recent).filter(|row| has_colors || row.forged) {
         let is_lie = row.forged && has_fills && input.viewpoint().is_none();
         let name = message_name(&**recording.algorithm(), row.kind);
         if words.iter().all(|(known, _)| known != name) {

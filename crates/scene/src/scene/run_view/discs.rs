@@ -95,7 +95,7 @@ pub(super) fn mark_if_told(
     (at, radius): (Point, f32),
 ) {
     if options.is_told(process) {
-        list.circle(at, radius + HALO_WIDTH, Some(Fill::Solid(Tone::Selection)), None);
+        list.circle(at, radius + HALO_WIDTH, Some(Fill::Solid(Tone::Halo)), None);
     }
 }
 

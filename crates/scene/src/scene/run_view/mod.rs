@@ -34,6 +34,8 @@ pub mod geometry;
 
 pub mod timeline;
 
+pub mod spotlight;
+
 mod discs;
 
 pub mod network;

@@ -1,5 +1,6 @@
 //! The options of the run view: everything that it shows besides the run itself.
 
+use super::spotlight::Spotlight;
 use crate::faults::Fault;
 use crate::model::{Map, ProcessId, Set, Time};
 use crate::scene::draw::display_list::HitTarget;
@@ -45,10 +46,22 @@ pub enum Picture {
     Chart,
     /// In a playground, the network with nothing beside it.
     Wide,
+    /// In a playground, the network beside the cells that several processes have, as large rows.
+    Cells,
+}
+
+/// What takes the table's place beside the network.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Pane {
+    Cells,
+    State,
+    /// The place is left empty, and the chart is drawn into it later.
+    Chart,
 }
 
 impl Picture {
-    pub const ALL: [Picture; 5] = [Picture::Timeline, Picture::Network, Picture::State, Picture::Chart, Picture::Wide];
+    pub const ALL: [Picture; 6] =
+        [Picture::Timeline, Picture::Network, Picture::State, Picture::Chart, Picture::Wide, Picture::Cells];
 
     /// Its name in an address.
     pub fn id(self) -> &'static str {
@@ -58,6 +71,7 @@ impl Picture {
             Picture::State => "state",
             Picture::Chart => "chart",
             Picture::Wide => "wide",
+            Picture::Cells => "cells",
         }
     }
 }
@@ -115,12 +129,9 @@ pub struct RunOptions {
     pub told_process: Option<ProcessId>,
     /// With that clock, what the parts need to move smoothly. Without it, they jump to their places.
     pub motion: Option<Motion>,
-    /// With that clock, the events at which an experiment has held so far. Their messages leave their paths until it ends.
-    pub key_events: Vec<u32>,
-    /// Whether the state picture takes the table's place beside the network.
-    pub has_state_beside: bool,
-    /// Whether that place is left empty for a chart.
-    pub has_chart_beside: bool,
+    /// With that clock, the key step at which a story stands.
+    pub spotlight: Option<Spotlight>,
+    pub pane: Option<Pane>,
     /// Whether the picture takes the room of the state table.
     pub hides_table: bool,
     /// The share of the width that a live table may take, if it should be narrower than usual.
@@ -224,7 +235,9 @@ impl RunOptions {
     /// Whether a playground's clock stands on the event that its headline is about.
     pub(super) fn is_held(&self, input: &SceneInput<'_>) -> bool {
         self.clock.is_some_and(|clock| clock.now == input.world.now())
-            && (self.told_process.is_some() || self.motion.is_some_and(|motion| motion.held_event == input.event))
+            && (self.told_process.is_some()
+                || self.spotlight.is_some()
+                || self.motion.is_some_and(|motion| motion.held_event == input.event))
     }
 
     pub(super) fn open_question(&self) -> Option<&QuestionMarks> {

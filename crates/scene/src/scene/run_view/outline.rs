@@ -148,6 +148,11 @@ impl Outline {
         (self.fields, self.timestamps, self.cut_links, self.elections, self.reporter) = Default::default();
     }
 
+    /// The label of the cells that a live run can show as large rows, such as "log".
+    pub fn shared_cells(&self) -> Option<&'static str> {
+        self.samples.parts.shared.as_ref().map(|shared| shared.label)
+    }
+
     pub fn choice(&self) -> &ColumnChoice {
         &self.choice
     }

@@ -1,4 +1,4 @@
-//! Plays a trial of a live run, so that its table and its Timeline can be laid out once, before anything happens.
+//! Plays a trial of a live run, so that its table, its parts, and its Timeline can be laid out once, before anything happens.
 
 use std::rc::Rc;
 
@@ -57,25 +57,27 @@ fn run(recording: &Recording, experiment: Option<&Rehearsal>, samples: &mut Samp
 
     for process in ProcessId::all(plan.processes) {
         sample(samples, None, trial.head(), process);
+        samples.parts.add(trial.head(), process, true);
     }
     let first_fuel = algorithm.fuel_used();
     let events = experiment.map_or(TRIAL_EVENTS, |it| it.ends_at.min(MAX_EXPERIMENT_EVENTS));
-    play(&mut trial, events, first_fuel, samples);
+    play(&mut trial, (events, first_fuel), samples, true);
 
     // Some columns stay empty until the user makes a request.
     if let Some(offer) = main_offer(&**algorithm) {
         let requests = Directive::AutomaticRequests { offer, interval_ms: default_interval_ms(&**algorithm, plan) };
         if let Ok(mut busy) = trial.fork(trial.last(), &requests.action()) {
-            play(&mut busy, TRIAL_EVENTS, first_fuel, samples);
+            play(&mut busy, (TRIAL_EVENTS, first_fuel), samples, experiment.is_none());
         }
     }
     samples.fix();
+    samples.parts.fix(&trial);
 
     let has_ended = experiment.is_some_and(|it| it.ends_at == trial.last());
     has_ended.then(|| (1..=trial.last()).map(|event| hops_before(&trial, event)).sum())
 }
 
-fn play(trial: &mut Recording, events: u32, first_fuel: u64, samples: &mut Samples) {
+fn play(trial: &mut Recording, (events, first_fuel): (u32, u64), samples: &mut Samples, decides_size: bool) {
     for _ in 0..events {
         let before = trial.head().clone();
         let fuel = trial.algorithm().fuel_used().wrapping_sub(first_fuel);
@@ -84,6 +86,7 @@ fn play(trial: &mut Recording, events: u32, first_fuel: u64, samples: &mut Sampl
         }
         if let Some(process) = trial.row(trial.last()).and_then(|row| row.at_process()) {
             sample(samples, Some(&before), trial.head(), process);
+            samples.parts.add(trial.head(), process, decides_size);
         }
     }
 }

@@ -174,6 +174,17 @@ fn kind_name<'a>(recording: &'a Recording, row: &MessageRow) -> &'a str {
     message_name(&**recording.algorithm(), row.kind)
 }
 
+/// The sentence for a message on its way, which doesn't give away what will become of it.
+pub(crate) fn message_in_flight(input: &SceneInput<'_>, row: &MessageRow) -> String {
+    let names = input.names();
+    format!(
+        "{} from {} to {}, in flight.",
+        message_title(input.recording, row),
+        names.of(row.id.from),
+        names.of(row.id.to)
+    )
+}
+
 /// Name of a message with its verdict, and whether it is forged.
 pub fn message_title(recording: &Recording, row: &MessageRow) -> String {
     mentions::title(recording, row, None)

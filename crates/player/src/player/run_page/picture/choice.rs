@@ -3,7 +3,7 @@
 use crate::program_run::scenarios::Beside;
 use crate::scene::run_view::colored_words::colored_words;
 use crate::scene::run_view::network::{MAX_CAPTIONED, network_view};
-use crate::scene::run_view::options::RunOptions;
+use crate::scene::run_view::options::{Pane, RunOptions};
 use crate::scene::run_view::outline::Outline;
 use crate::scene::run_view::state::state_view;
 use crate::scene::run_view::{RunPicture, run_view};
@@ -23,18 +23,24 @@ impl Shown {
         if self.side_pane().is_some() { Picture::Network } else { self.wanted_picture() }
     }
 
-    /// What takes the table's place beside the network: the state picture, the chart, or more of the network.
+    /// What takes the table's place beside the network: the shared cells, the state picture, the chart, or more of the network.
     pub fn side_pane(&self) -> Option<Picture> {
         if !self.is_live() {
             return None;
         }
-        Some(self.wanted_picture()).filter(|picture| matches!(picture, Picture::State | Picture::Chart | Picture::Wide))
+        Some(self.wanted_picture())
+            .filter(|picture| matches!(picture, Picture::Cells | Picture::State | Picture::Chart | Picture::Wide))
     }
 
     /// Whether the user can choose what is beside the network.
     pub fn has_side_switch(&self) -> bool {
-        let has_choice = self.picture_title().is_some() || self.has_chart() || self.has_wide_network();
-        self.is_live() && self.picture() == Picture::Network && has_choice
+        let has_pane = || self.picture_title().is_some() || self.has_chart() || self.shared_cells().is_some();
+        self.is_live() && self.picture() == Picture::Network && (self.has_wide_network() || has_pane())
+    }
+
+    /// In a playground, the label of the cells that can be shown as large rows, such as "log".
+    pub fn shared_cells(&self) -> Option<&'static str> {
+        self.is_live().then(|| outline(self).shared_cells()).flatten()
     }
 
     /// The choice that shows a playground's network with whatever is usually beside it.
@@ -43,6 +49,7 @@ impl Shown {
             Beside::Chart { .. } if self.has_chart() => Picture::Chart,
             Beside::Nothing if self.is_live() => Picture::Wide,
             Beside::Picture if self.is_live() && self.picture_title().is_some() => Picture::State,
+            Beside::Picture if self.shared_cells().is_some() => Picture::Cells,
             _ => Picture::Network,
         }
     }
@@ -60,6 +67,7 @@ impl Shown {
             Picture::State => self.picture_title().is_some(),
             Picture::Chart => self.has_chart(),
             Picture::Wide => self.has_wide_network(),
+            Picture::Cells => self.shared_cells().is_some(),
             Picture::Timeline | Picture::Network => true,
         });
         // Only the diagram has events and cuts to choose from.
@@ -69,6 +77,8 @@ impl Shown {
         match chosen {
             _ if self.compared_fork().is_some() => Picture::Timeline,
             None if needs_diagram => Picture::Timeline,
+            // Not every story of an algorithm has such cells, and whoever chose them wants to stay on Network.
+            None if self.live.is_some() && self.pins.picture == Some(Picture::Cells) => self.usual_network(),
             None if self.live.is_some() && self.playground_section().opens_on_timeline => Picture::Timeline,
             None if self.live.is_some() => self.usual_network(),
             Some(_) if needs_diagram && self.reveal_limit().is_some() => Picture::Timeline,
@@ -123,15 +133,14 @@ impl Shown {
     ) -> RunPicture {
         match self.picture() {
             _ if let Some(pane) = self.side_pane().filter(|_| !options.has_card) => {
-                let has_state_beside = pane == Picture::State;
-                let has_chart_beside = pane == Picture::Chart;
                 let hides_table = options.hides_table || pane == Picture::Wide;
-                network_view(
-                    input,
-                    outline,
-                    &RunOptions { has_state_beside, has_chart_beside, hides_table, ..options.clone() },
-                    size,
-                )
+                let pane = match pane {
+                    Picture::Cells => Some(Pane::Cells),
+                    Picture::State => Some(Pane::State),
+                    Picture::Chart => Some(Pane::Chart),
+                    Picture::Timeline | Picture::Network | Picture::Wide => None,
+                };
+                network_view(input, outline, &RunOptions { pane, hides_table, ..options.clone() }, size)
             }
             // Only the diagram can show a cut.
             Picture::Network if options.cuts.is_empty() => network_view(input, outline, options, size),

@@ -12,8 +12,8 @@ use crate::player::run_page::footer::stops::{shown_story, story_milestones};
 use crate::player::run_page::heading::changed::change_up_to;
 use crate::player::run_page::heading::narration::{commentary, is_violated_at};
 use crate::player::run_page::picture::outline::last_planned_event;
+use crate::player::run_page::picture::spotlight::spotlight;
 use crate::player::run_page::playground::clock::motion;
-use crate::player::run_page::playground::experiment::key_events;
 use crate::player::run_page::playground::headline::told;
 use crate::player::shown::Shown;
 use crate::player::state::question::Phase;
@@ -89,7 +89,7 @@ pub fn add_watch_marks(shown: &Shown, options: &mut RunOptions) {
     if shown.is_live() {
         options.told_process = told(shown).and_then(|told| told.process);
         options.motion = motion(shown);
-        options.key_events = key_events(shown);
+        options.spotlight = spotlight(shown);
     } else {
         let (story, event) = (shown_story(shown), shown.playback.event);
         options.is_ending = story.is_some_and(|story| story.ends_at == event);

@@ -16,3 +16,4 @@ mod choice;
 pub mod export;
 pub mod marks;
 pub mod spoken_state;
+pub(crate) mod spotlight;

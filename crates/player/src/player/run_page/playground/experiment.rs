@@ -51,14 +51,6 @@ pub(super) fn is_under_way(shown: &Shown) -> bool {
     scripted(shown).is_some_and(|experiment| shown.playback.event <= experiment.ends_at)
 }
 
-/// The landmarks that the experiment has reached, up to its ending.
-pub(crate) fn key_events(shown: &Shown) -> Vec<u32> {
-    let now = shown.playback.event;
-    let Some(experiment) = scripted(shown).filter(|it| now <= it.ends_at) else { return Vec::new() };
-    let landmarks = experiment.scenario.landmarks.iter().map(|landmark| landmark.event);
-    landmarks.filter(|event| (experiment.starts_at + 1..=now).contains(event)).collect()
-}
-
 /// The position of the experiment that the button offers, unless there are none.
 pub fn next_index(shown: &Shown) -> Option<usize> {
     let count = shown.playground_section().experiments.len();

@@ -21,6 +21,9 @@ use crate::scene::run_view::rich_text::{Span, TextBlock};
 use crate::scene::words::sentence;
 use crate::sim::{EventKind, PartItem};
 
+/// At a key step, at most this many more dots get their names.
+const MAX_NAMED: usize = 4;
+
 /// The golden angle, in turns.
 const SPIRAL_STEP: f32 = 0.381_966;
 /// How a process heard of a rumor is looked for in this many first events.
@@ -124,12 +127,13 @@ impl Network<'_> {
 
     /// Names the dots that the current step is about. Hubs and the processes on `path` already have their names.
     pub(super) fn name_ends(&mut self, list: &mut DisplayList, flights: &[Flight], path: &[ProcessId]) {
-        if self.options.clock.is_some() || self.input.event == 0 {
+        if self.options.clock.is_some() && self.lit.is_none() || self.input.event == 0 {
             return;
         }
         let labeled = flights.iter().filter(|flight| self.needs_label(flight)).map(|flight| flight.row.id);
         let mut ends: Vec<_> = labeled.flat_map(|id| [(id.from, id.to), (id.to, id.from)]).collect();
         ends.extend(self.input.acting_process().map(|actor| (actor, actor)));
+        ends.extend(self.lit.iter().flat_map(|lit| &lit.processes).take(MAX_NAMED).map(|lit| (*lit, *lit)));
         let (mut named, clearance) = ([path, &self.layout.hubs].concat(), pt(1.0, 1.0) * (self.layout.radius + 8.0));
         for (process, other) in ends {
             if !named.contains(&process) {

@@ -429,6 +429,18 @@ fn largest_group(input: &SceneInput<'_>, tiers: &[Option<u8>]) -> usize {
     tiers.iter().map(size).max().unwrap_or(usize::from(input.process_count()))
 }
 
+/// Whether these processes are all in one column or row, where their parts line up.
+pub(super) fn are_lined_up(
+    input: &SceneInput<'_>,
+    processes: &[ProcessId],
+    place: &dyn Fn(ProcessId) -> Option<u32>,
+) -> bool {
+    let tiers = tiers(input, place);
+    let tier = |process: &ProcessId| tiers.get(process.index()).copied().flatten();
+    let is_one_group = processes.windows(2).all(|pair| tier(&pair[0]) == tier(&pair[1]));
+    is_one_group && input.world.shape(None).is_none() && grouping(input, &tiers, true).is_some()
+}
+
 /// Whether the groups are rows instead of columns, or `None` if the processes aren't arranged in groups. Tiers become
 /// groups when their processes have parts beside them.
 fn grouping(input: &SceneInput<'_>, tiers: &[Option<u8>], has_cards: bool) -> Option<bool> {

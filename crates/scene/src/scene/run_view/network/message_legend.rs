@@ -36,7 +36,11 @@ impl Network<'_> {
             // A heartbeat may go by the name of another kind, from which the legend has to tell it apart.
             let own_name = recording.algorithm().kinds().get(usize::from(row.kind)).map_or(name, |kind| kind.name);
             let name = if is_heartbeat { own_name } else { name }.to_owned();
-            let color = self.palette.color(row);
+            // Without colors, only a dot needs explaining, because a capsule has its own words.
+            if self.outline.samples.parts.has_colors && !is_heartbeat {
+                continue;
+            }
+            let color = self.color_of_kind(row);
             let shape = self.palette.shape(row);
             self.explain(Symbol::Capsule {
                 color,

@@ -23,7 +23,6 @@ use crate::trace::MessageRow;
 const MIN_FLIGHT_SECONDS: f32 = 0.1;
 /// A link glows more with each such flight, up to this many.
 const MAX_GLOW_LAYERS: usize = 3;
-const PALE_OPACITY: f32 = 0.3;
 /// Where a capsule of the current step looks for room: ahead and to the right, in multiples of its height.
 const SHIFTS: [(f32, f32); 11] = [
     (0.0, 0.0),
@@ -61,7 +60,12 @@ struct Placed {
 
 impl Network<'_> {
     pub(super) fn color(&self, row: &MessageRow) -> Hue {
-        if row.forged && self.input.viewpoint().is_none() { Hue::Red } else { self.palette.color(row) }
+        if row.forged && self.input.viewpoint().is_none() { Hue::Red } else { self.color_of_kind(row) }
+    }
+
+    /// Where colors already stand for values or authors, every kind of message is slate.
+    pub(super) fn color_of_kind(&self, row: &MessageRow) -> Hue {
+        if self.outline.samples.parts.has_colors { Hue::Slate } else { self.palette.color(row) }
     }
 
     pub(super) fn is_too_fast(&self) -> bool {
@@ -98,11 +102,8 @@ impl Network<'_> {
         self.is_stepped() && flight.row.sent < self.input.event && !self.is_singled_out(flight)
     }
 
-    /// While an experiment explains a step, the dots that the step didn't send are pale.
-    fn opacity_of(&self, flight: &Flight, has_text: bool) -> f32 {
-        let is_explained = !self.options.key_events.is_empty() && self.options.is_held(self.input);
-        let is_aside = !has_text && flight.row.sent < self.input.event && !self.is_singled_out(flight);
-        if is_explained && is_aside { PALE_OPACITY } else { 1.0 }
+    fn is_named_on_arrow(&self, row: &MessageRow) -> bool {
+        row.sent == self.input.event && self.named_on_arrows.contains(&row.kind)
     }
 
     fn capsule_height(&self) -> f32 {
@@ -285,7 +286,7 @@ impl Network<'_> {
             () => 2,
         };
         for flight in (0..4).flat_map(|turn| flights.iter().filter(is_drawn).filter(move |it| rank(it) == turn)) {
-            let text = self.capsule_text(flight, count);
+            let text = self.capsule_text(flight, count).filter(|_| !self.is_named_on_arrow(&flight.row));
             let dot = pt(10.0, 10.0) * scale;
             let size =
                 text.as_ref().map_or(dot, |text| pt(text_width(text, font) + 1.1 * font.size, self.capsule_height()));
@@ -391,8 +392,7 @@ impl Network<'_> {
                 }
             } else if !matches!(flight.stage, Stage::Arrived(_)) {
                 let length = 0.5 * area.w + trail_length * width;
-                let opacity = self.opacity_of(&flight, text.is_some());
-                list.faded(opacity, |list| draw_trail(list, (&way, flight.progress), (width, length), color));
+                draw_trail(list, (&way, flight.progress), (width, length), color);
             }
             marks.push((flight, area, text, along.perp()));
         }
@@ -402,8 +402,7 @@ impl Network<'_> {
         // Capsules and labels go on top of the crosses and the dots.
         for (flight, area, ..) in marks.iter().filter(|mark| mark.2.is_none()) {
             let dot = Rect::centred(area.centre(), 10.0 * scale, 10.0 * scale);
-            let draw = |list: &mut DisplayList| self.draw_mark(list, flight, dot, None);
-            list.faded(self.opacity_of(flight, false), draw);
+            self.draw_mark(list, flight, dot, None);
         }
         for (flight, area, text, _) in marks.iter().rev().filter(|mark| mark.2.is_some()) {
             self.draw_mark(list, flight, *area, text.as_deref());
@@ -413,8 +412,10 @@ impl Network<'_> {
             let lacks_name = !text.as_ref().is_some_and(|text| text.starts_with(name));
             let is_first = !named.contains(&name);
             // Beside parts, a moving name would be one label too many. The legend has it.
-            let has_legend_only =
-                self.options.clock.is_some() && self.cast.needs_room() && !self.is_singled_out(flight);
+            let has_legend_only = self.options.clock.is_some()
+                && self.cast.needs_room()
+                && !self.is_singled_out(flight)
+                && !self.outline.samples.parts.has_colors;
             named.push(name);
             let label = self.message_label(
                 flight,
@@ -539,14 +540,7 @@ impl Network<'_> {
         }
         let sentence = match flight.stage {
             // The usual sentence would reveal that the link is going to lose the message.
-            Stage::Moving if self.input.has_ended(row) => {
-                let title = sentence::message_title(self.input.recording, row);
-                format!(
-                    "{title} from {} to {}, in flight.",
-                    self.input.names().of(row.id.from),
-                    self.input.names().of(row.id.to)
-                )
-            }
+            Stage::Moving if self.input.has_ended(row) => sentence::message_in_flight(self.input, row),
             _ => sentence::message(self.input, flight.serial),
         };
         list.hit(if text.is_some() { HitShape::Rect(area) } else { HitShape::Circle(at, 10.0) }, target, sentence);

@@ -49,6 +49,8 @@ mod callouts;
 
 mod pane;
 
+mod recall;
+
 pub(super) mod table;
 
 pub use layout::MAX_CAPTIONED;
@@ -59,6 +61,7 @@ use super::legend::{self, Symbol};
 use super::options::RunOptions;
 use super::outline::Outline;
 use super::sizes::Sizes;
+use super::spotlight::Lit;
 use super::table::model::StateTable;
 use super::{RunPicture, phases};
 use crate::model::ProcessId;
@@ -72,6 +75,7 @@ use crate::sim::{NetworkLayout, Shape};
 use labels::Labels;
 use layout::Layout;
 use parts::cast::Cast;
+use recall::Recalled;
 
 /// The height of the strip above the network, where the page puts its controls. It is scaled like the symbols.
 pub(super) const CONTROLS_HEIGHT: f32 = 44.0;
@@ -109,13 +113,16 @@ fn draw(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, (width,
     let table_share = options.table_share.or(cast.needs_room().then_some(TABLE_SHARE_BESIDE_PARTS));
     let with_table = RunOptions { hides_table: false, table_share, ..options.clone() };
     let (mut geometry, mut plan) = table::lay_out(input, outline, &with_table, &path, (width, height));
-    let has_pane = options.has_state_beside || options.has_chart_beside;
+    let has_pane = options.pane.is_some();
     let has_table = !options.hides_table && !has_pane;
     let captions = (!has_table).then(|| table::hide(input, outline, options, &mut geometry, &mut plan));
-    if has_pane {
+    let recalled = Recalled::of((input, &cast), outline, options, width);
+    let mut recalled_area = Rect::default();
+    if has_pane || recalled.is_some() {
         let has_declared_layout =
             declared_layout(input.recording.algorithm().view_spec()).0 != NetworkLayout::Automatic;
-        pane::make_room(&mut geometry, cast.needs_room() || has_declared_layout);
+        let needs_room = cast.needs_room() || has_declared_layout;
+        recalled_area = pane::make_room(&mut geometry, options.pane, (needs_room, recalled.is_some()));
     }
 
     let mut list = DisplayList::new(width, height);
@@ -124,8 +131,11 @@ fn draw(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions, (width,
     let (table, is_cut) = if has_table {
         table::draw(&mut list, (input, &cast), outline, options, &geometry, &plan)
     } else {
-        (StateTable::default(), has_pane && pane::draw(&mut list, input, options, &geometry))
+        (StateTable::default(), has_pane && pane::draw(&mut list, (input, &cast), outline, options, &geometry))
     };
+    if let Some(recalled) = recalled {
+        recalled.draw(&mut list, outline, recalled_area);
+    }
 
     let mut network = Network::new((input, &cast), outline, options, geometry.plot, true);
     network.draw(&mut list, captions.as_ref().unwrap_or(&table), &path);
@@ -163,7 +173,11 @@ struct Network<'a> {
     layout: Layout,
     /// Whether this is the whole picture, and not an inset.
     is_whole: bool,
+    /// At a key step, what stays at full strength.
+    lit: Option<Lit>,
     labels: Labels,
+    /// The kinds of message that a key step has sent and named on their arrows, and that so need no capsule.
+    named_on_arrows: Vec<u16>,
     /// What the legend has to explain.
     symbols: Vec<Symbol>,
 }
@@ -181,13 +195,31 @@ impl<'a> Network<'a> {
         let shape = ring::declared_ring(input, cast).or(shape);
         let layout = Layout::new((input, cast), shape.as_ref(), (area, sizes), is_whole);
         let (palette, labels) = (Palette::of(input), Labels::within(area.inflate(2.0), shape.is_none()));
-        Network { input, cast, outline, options, sizes, palette, shape, layout, is_whole, labels, symbols: Vec::new() }
+        let lit = Lit::of(input, outline, options);
+        Network {
+            input,
+            cast,
+            outline,
+            options,
+            sizes,
+            palette,
+            shape,
+            layout,
+            is_whole,
+            lit,
+            labels,
+            named_on_arrows: Vec::new(),
+            symbols: Vec::new(),
+        }
     }
 
     /// Draws the layers from back to front. `path` is how a rumor reached the selected process.
     fn draw(&mut self, list: &mut DisplayList, table: &StateTable, path: &[ProcessId]) {
-        let flights = self.flights();
+        let mut flights = self.flights();
         self.explain_messages(&flights);
+        if let Some(lit) = self.lit.as_ref().filter(|_| !self.layout.is_crowd && !self.is_too_fast()) {
+            flights.retain(|flight| lit.has_message(flight.serial));
+        }
         for (_, at) in self.layout.named_discs() {
             self.labels.block_disc(at, self.layout.outer_radius().max(self.layout.named_radius()));
         }
@@ -208,9 +240,12 @@ impl<'a> Network<'a> {
         self.draw_clocks(list);
         self.draw_captions(list, table);
         self.draw_keys(list);
+        // At a key step, its own message gets the first choice of a place.
+        let (first, later) = traces.split_at(usize::from(self.lit.is_some()).min(traces.len()));
+        self.label_traces(list, (first, &[]));
         self.tag_beliefs(list, beliefs);
         self.tag_outlines(list, bands);
-        self.label_traces(list, &traces);
+        self.label_traces(list, (later, first));
         self.draw_callouts(list);
         self.draw_messages(list, &flights);
     }
@@ -219,6 +254,11 @@ impl<'a> Network<'a> {
         if !self.symbols.contains(&symbol) {
             self.symbols.push(symbol);
         }
+    }
+
+    /// How visible a process and its parts are. A crowd shows its state as a whole, so none of it fades.
+    fn opacity_of_process(&self, process: ProcessId) -> f32 {
+        self.lit.as_ref().filter(|_| !self.layout.is_crowd).map_or(1.0, |lit| lit.opacity_of(process))
     }
 
     /// Whether this is selected or under the pointer.

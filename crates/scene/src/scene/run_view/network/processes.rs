@@ -56,12 +56,14 @@ impl Network<'_> {
             if self.is_pointed_at(target) {
                 list.faded(0.2, |list| list.circle(at, outer + 8.0, Some(Fill::Solid(Tone::Focus)), None));
             }
-            if !self.layout.is_crowd {
-                self.draw_timer(list, process, at);
-            }
-            if !self.draw_clock(list, process, (at, radius)) {
-                draw_process(list, input, self.options, process, (at, radius), self.cast.fill(process));
-            }
+            list.faded(self.opacity_of_process(process), |list| {
+                if !self.layout.is_crowd {
+                    self.draw_timer(list, process, at);
+                }
+                if !self.draw_clock(list, process, (at, radius)) {
+                    draw_process(list, input, self.options, process, (at, radius), self.cast.fill(process));
+                }
+            });
             if self.options.preview == Some(Fault::Crash { process }) {
                 list.glyph(Glyph::new(GlyphKind::Crash, at, Tone::Hue(Hue::Red)).size(1.5 * radius));
             }
@@ -99,11 +101,12 @@ impl Network<'_> {
                     continue;
                 }
                 let may_cross = count == 1 && (is_needed || self.shape.is_some());
-                if self.labels.draw(
-                    list,
-                    &caption,
-                    Beside { center: at, clearance: pt(gap, gap - 4.0), toward, may_cross },
-                ) {
+                let beside = Beside { center: at, clearance: pt(gap, gap - 4.0), toward, may_cross };
+                let mut is_drawn = false;
+                list.faded(self.opacity_of_process(process), |list| {
+                    is_drawn = self.labels.draw(list, &caption, beside)
+                });
+                if is_drawn {
                     break;
                 }
             }

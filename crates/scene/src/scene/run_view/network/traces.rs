@@ -1,18 +1,23 @@
 //! Draws the paths of delivered messages, so that a picture at rest still shows why the latest step happened.
 //!
-//! The messages that led to that step stay, paler the further back they are, and so does a lie, as a zigzag. In an
-//! experiment, so do the messages of its landmarks. Any other path fades within a second, and routine messages leave nothing.
+//! The messages that led to that step stay, paler the further back they are, and so does a lie, as a zigzag. Any
+//! other path fades within a second, and routine messages leave nothing. A key step has only the paths of its causes,
+//! and dashed ones for what it sends. An ending adds those of the earlier key steps, gray and numbered.
 
 use super::Network;
 use super::flight_path::FlightPath;
+use super::labels::Beside;
 use super::links::draw_arrow;
 use crate::model::{MessageId, ProcessId};
-use crate::scene::draw::display_list::{DisplayList, Fill, Stroke};
-use crate::scene::draw::path::{Point, Rect};
+use crate::scene::draw::display_list::{Dash, DisplayList, Fill, HitShape, HitTarget, Stroke};
+use crate::scene::draw::path::{Point, Rect, pt};
+use crate::scene::draw::text::FontWeight;
 use crate::scene::draw::theme::Tone;
 use crate::scene::run_view::legend::Symbol;
 use crate::scene::run_view::rich_text::{Span, TextBlock};
-use crate::sim::{DeliveryStatus, EventKind};
+use crate::scene::run_view::spotlight::{Lit, delivered_at};
+use crate::scene::run_view::timeline::arrows::{Fate, known_fate};
+use crate::scene::words::sentence;
 use crate::trace::MessageRow;
 
 /// The opacity of a path that is this many messages before the latest step. Any earlier one is like the last.
@@ -27,9 +32,11 @@ const MAX_HOPS: usize = 3;
 const MAX_HOPS_IN_CHAIN: usize = 8;
 const MAX_TRACES: usize = 16;
 const MAX_ARCHES: usize = 2;
-const MAX_KEY_MESSAGES: usize = 5;
-/// At most this many other copies of a key message stay with it.
-const MAX_COPIES: usize = 3;
+const MAX_ARCHES_AT_KEY_STEP: usize = 3;
+/// If a key step sends more messages than this, their ways would hide everything else.
+const MAX_AHEAD: usize = 6;
+/// An ending shows the messages of at most this many earlier steps.
+const MAX_EARLIER_STEPS: usize = 3;
 /// Up to this many processes, each direction of a link has its own path.
 const MAX_WITH_TWO_WAYS: usize = 3;
 /// Two processes have room for this many paths in each direction.
@@ -37,15 +44,26 @@ const MAX_BETWEEN_TWO: usize = 3;
 /// Paths fade away if this many events take less than a second, because they would only flicker.
 const BUSY_EVENTS: u32 = 40;
 
-/// A delivered message whose path may be drawn.
+/// Why a path is drawn.
+#[derive(Clone, Copy, PartialEq)]
+enum Reason {
+    Recent,
+    /// It caused the key step.
+    Cause,
+    /// The key step has just sent it.
+    Effect,
+    /// It caused the earlier key step with this number.
+    EarlierStep(usize),
+}
+
+/// A message whose path may be drawn.
 #[derive(Clone, Copy)]
 struct Candidate {
     serial: u32,
     row: MessageRow,
     opacity: f32,
     is_labeled: bool,
-    /// Whether an experiment's story turns on it.
-    is_key: bool,
+    reason: Reason,
 }
 
 impl Candidate {
@@ -62,10 +80,7 @@ pub(super) struct Trace {
 impl Network<'_> {
     /// The message that an event has delivered, with its serial.
     fn delivered_at(&self, event: u32) -> Option<(u32, MessageRow)> {
-        let recording = self.input.recording;
-        let serial = recording.row(event).filter(|row| row.kind == EventKind::Deliver)?.message;
-        let is_known = |row: &&MessageRow| self.input.viewpoint().is_none_or(|viewpoint| viewpoint.knows(row));
-        Some((serial, *recording.message(serial).filter(|row| is_delivered(row)).filter(is_known)?))
+        delivered_at(self.input, event)
     }
 
     fn is_routine(&self, row: &MessageRow) -> bool {
@@ -118,69 +133,57 @@ impl Network<'_> {
         OPACITIES[usize::from(!self.layout.is_crowd)] * (1.0 - share)
     }
 
-    /// The messages that an experiment's key events have received, newest first, and the other copies of their broadcasts.
-    fn key_messages(&self) -> Vec<(u32, MessageRow)> {
-        let recording = self.input.recording;
-        let mut messages: Vec<(u32, MessageRow)> = Vec::new();
-        for (serial, row) in self.options.key_events.iter().rev().filter_map(|event| self.delivered_at(*event)) {
-            let copies = recording.sent_between(row.sent, row.sent).filter_map(|copy| {
-                let other = recording.message(copy).filter(|other| copy != serial && other.kind == row.kind)?;
-                (other.fate == DeliveryStatus::Delivered && other.ended <= self.input.event).then_some((copy, *other))
-            });
-            // The arrow of a belief already says what matters about its link.
-            if !self.has_belief_between(row.id.from, row.id.to) {
-                messages.push((serial, row));
-                if usize::from(self.input.process_count()) > MAX_WITH_TWO_WAYS {
-                    messages.extend(copies.take(MAX_COPIES));
-                }
-            }
+    /// The paths of a key step, the most important first.
+    fn lit_candidates(&self, lit: &Lit) -> Vec<Candidate> {
+        let input = self.input;
+        let candidate = |serial: u32, reason: Reason| {
+            let row = *input.recording.message(serial).filter(|row| row.id.from != row.id.to)?;
+            Some(Candidate { serial, row, opacity: 1.0, is_labeled: true, reason })
+        };
+        let mut candidates: Vec<Candidate> = lit.causes.iter().filter_map(|it| candidate(*it, Reason::Cause)).collect();
+
+        let sent = input.recording.sent_between(input.event, input.event).filter(|serial| lit.has_message(*serial));
+        let is_on_its_way = |it: &Candidate| {
+            known_fate(input, &it.row) == Fate::InFlight && !input.world.is_cut(it.row.id.from, it.row.id.to)
+        };
+        let ahead: Vec<Candidate> = sent.filter_map(|it| candidate(it, Reason::Effect)).filter(is_on_its_way).collect();
+        if ahead.len() <= MAX_AHEAD {
+            candidates.extend(ahead);
         }
 
-        // An old message explains nothing in a blur of others, or beside a picture that tells the story itself.
-        let is_needless = self.is_too_fast() || self.options.has_state_beside || self.options.has_chart_beside;
-        messages.retain(|(_, row)| !is_needless && self.is_latest_on_its_link(row));
-        messages.truncate(MAX_KEY_MESSAGES);
-        messages
-    }
-
-    /// Whether nothing but routine messages have taken the same way since this one.
-    fn is_latest_on_its_link(&self, row: &MessageRow) -> bool {
-        let mut later = (row.ended + 1..=self.input.event)
-            .rev()
-            .take(MAX_EVENTS_READ as usize)
-            .filter_map(|event| self.delivered_at(event));
-        !later.any(|(_, other)| {
-            let is_news = other.fate == DeliveryStatus::Delivered && !self.palette.is_heartbeat(&other);
-            is_news && other.id.from == row.id.from && other.id.to == row.id.to
-        })
+        // An old message explains nothing in a blur of others.
+        let ending = self.options.spotlight.as_ref().and_then(|spotlight| spotlight.ending.as_ref());
+        let steps = ending.filter(|_| !self.is_too_fast()).map_or(&[][..], |ending| &ending.earlier_steps);
+        for (index, event) in steps.iter().enumerate().rev().take(MAX_EARLIER_STEPS) {
+            let delivered = self.delivered_at(*event).filter(|(serial, _)| !lit.causes.contains(serial));
+            candidates.extend(delivered.and_then(|(serial, _)| candidate(serial, Reason::EarlierStep(index + 1))));
+        }
+        candidates
     }
 
     /// The paths that might be drawn, the most important first.
     fn candidates(&self) -> Vec<Candidate> {
         let input = self.input;
+        if let Some(lit) = self.lit.as_ref().filter(|_| !self.layout.is_crowd) {
+            return self.lit_candidates(lit);
+        }
         let mut candidates: Vec<Candidate> = Vec::new();
-        let mut add = |(serial, row): (u32, MessageRow), opacity: f32, is_labeled: bool, is_key: bool| {
+        let mut add = |(serial, row): (u32, MessageRow), opacity: f32, is_labeled: bool| {
             if opacity > 0.0 && row.id.from != row.id.to && candidates.iter().all(|known| known.serial != serial) {
-                candidates.push(Candidate { serial, row, opacity, is_labeled, is_key });
+                candidates.push(Candidate { serial, row, opacity, is_labeled, reason: Reason::Recent });
             }
         };
 
-        // The key messages give way only to the latest one.
         if !self.layout.is_crowd {
-            let causes = self.causes();
             let labeled_hops = if input.process_count() == 2 { 4 } else { 2 };
-            causes.iter().take(1).for_each(|(serial, row, _)| add((*serial, *row), OPACITIES[0], true, false));
-            let key_messages = self.key_messages();
-            key_messages.iter().for_each(|message| add(*message, OPACITIES[1], true, true));
-            let has_room = |(_, _, hops): &(u32, MessageRow, usize)| key_messages.len() + hops < MAX_KEY_MESSAGES;
-            for (serial, row, hops) in causes.into_iter().filter(|cause| key_messages.len() < 2 || has_room(cause)) {
-                add((serial, row), OPACITIES[hops.min(OPACITIES.len() - 1)], hops < labeled_hops, false);
+            for (serial, row, hops) in self.causes() {
+                add((serial, row), OPACITIES[hops.min(OPACITIES.len() - 1)], hops < labeled_hops);
             }
         }
 
         let recent = (input.event.saturating_sub(MAX_EVENTS_READ) + 1..=input.event).rev();
         for (serial, row) in recent.filter_map(|event| self.delivered_at(event)) {
-            add((serial, row), self.fading_opacity(&row), row.forged, false);
+            add((serial, row), self.fading_opacity(&row), row.forged);
         }
         candidates
     }
@@ -199,18 +202,19 @@ impl Network<'_> {
                 |current: &MessageRow| [current.id.from, current.id.to].iter().all(|end| [from, to].contains(end));
             let has_arrow = self.options.clock.is_none() && self.input.newest_message().is_some_and(is_on_link);
 
-            // Among many processes, the two directions of a link share one path, unless a key message needs the second.
-            let shares_path = !has_two_ways && !candidate.is_key;
+            // Among many processes, the two directions of a link share one path, unless a key step needs the second.
+            let is_lit = matches!(candidate.reason, Reason::Cause | Reason::Effect);
+            let shares_path = !has_two_ways && !is_lit;
             let newer = chosen.iter().filter(|it| it.goes(from, to) || shares_path && it.goes(to, from)).count();
             let room = if count == 2 { MAX_BETWEEN_TWO } else { 1 };
-            let has_room = newer < room && !self.has_belief_between(from, to);
+            let has_room = newer < room && (is_lit || !self.has_belief_between(from, to));
 
             // In a playground, paths that arch over other processes soon become a tangle.
             let is_arch = self.options.clock.is_some()
                 && self.layout.ring.is_none()
                 && !self.layout.is_crowd
                 && self.layout.link(from, to).lift != 0.0;
-            let is_tangled = is_arch && arch_count >= MAX_ARCHES;
+            let is_tangled = is_arch && arch_count >= if is_lit { MAX_ARCHES_AT_KEY_STEP } else { MAX_ARCHES };
             if has_room && !has_arrow && !is_tangled && chosen.len() < MAX_TRACES {
                 arch_count += usize::from(is_arch);
                 chosen.push(candidate);
@@ -230,7 +234,8 @@ impl Network<'_> {
             let is_along_ring = layout.ring.as_ref().is_some_and(|it| it.arc(from, to).is_some());
             let newer = chosen[..index].iter().filter(|it| it.goes(from, to)).count();
             let bend = (0.05 * link.from.distance(link.to)).min(14.0) + 26.0 * newer as f32;
-            let way = link.aside(if has_two_ways && !is_along_ring { bend } else { 0.0 });
+            let bend = if has_two_ways && !is_along_ring { bend } else { 0.0 };
+            let way = link.aside(if self.has_belief_between(from, to) { bend + 30.0 } else { bend });
             Trace { message: *candidate, way: way.inset(layout.outer_radius() + 1.0) }
         };
         chosen.iter().enumerate().map(trace).collect()
@@ -252,12 +257,21 @@ impl Network<'_> {
             return Vec::new();
         }
         let mut traces = self.traces();
-        for Trace { message: Candidate { row, opacity, .. }, way } in traces.iter().rev() {
+        for Trace { message: Candidate { serial, row, opacity, reason, .. }, way } in traces.iter().rev() {
             let is_lie = row.forged && self.input.viewpoint().is_none();
-            let color = self.color(row);
-            let stroke = Stroke::new(Tone::Hue(color), 2.0 * scale).round();
+            let tone = Tone::Hue(self.color(row));
+            let (stroke, head) = match reason {
+                Reason::Recent => (Stroke::new(tone, 2.0 * scale).round(), 10.0),
+                Reason::Cause => (Stroke::new(tone, 2.5 * scale).round(), 13.0),
+                Reason::Effect => (Stroke::new(tone, 1.75 * scale).dash(Dash::Of(6.0, 5.0)), 11.0),
+                Reason::EarlierStep(_) => (Stroke::new(Tone::Ink2, 1.1 * scale).round(), 9.0),
+            };
             let line = if is_lie { zigzag_along(way) } else { way.line(0.0, 1.0) };
-            list.faded(opacity * calmness, |list| draw_arrow(list, line, stroke, (way, 10.0 * scale)));
+            list.faded(opacity * calmness, |list| draw_arrow(list, line, stroke, (way, head * scale)));
+            if *reason == Reason::Effect {
+                let sentence = sentence::message_in_flight(self.input, row);
+                list.hit(HitShape::Rect(Rect::centred(way.at(0.5), 28.0, 28.0)), HitTarget::Message(*serial), sentence);
+            }
             if self.options.clock.is_none() {
                 let line = way.line(0.0, 1.0);
                 line.windows(2).for_each(|piece| self.labels.avoid(piece[0], piece[1]));
@@ -277,31 +291,59 @@ impl Network<'_> {
         traces
     }
 
-    /// Names paths in the middle, where there is room. One label is enough for several that say the same,
-    /// except that key messages from different steps each get their own.
-    pub(super) fn label_traces(&mut self, list: &mut DisplayList, traces: &[Trace]) {
-        let mut labeled: Vec<(String, u32)> = Vec::new();
+    /// Names paths in the middle, where there is room. One label is enough for several that say the same, and that
+    /// includes those that were `named_before`.
+    pub(super) fn label_traces(&mut self, list: &mut DisplayList, (traces, named_before): (&[Trace], &[Trace])) {
+        let words = |this: &Self, trace: &Trace| {
+            let Candidate { serial, row, reason, .. } = trace.message;
+            Some((this.short_text(serial, &row)?, reason == Reason::Effect))
+        };
+        let mut said: Vec<(String, bool)> = named_before.iter().filter_map(|trace| words(self, trace)).collect();
         for trace in traces {
-            let Candidate { serial, row, is_key, .. } = trace.message;
-            let is_said =
-                |text: &String| labeled.iter().any(|(said, sent)| said == text && (!is_key || *sent == row.sent));
-            let Some(text) = self.short_text(serial, &row).filter(|text| !is_said(text)) else { continue };
-            let color = self.color(&trace.message.row);
-            let label = TextBlock::line([Span::new(&text, self.sizes.heading(), Tone::TextHue(color))]);
-            let area_at = |share: f32| Rect::centred(trace.way.at(share), label.width() + 6.0, label.height());
-            let is_free = |area: &Rect| self.labels.is_free(area, 0.0) && area.distance(trace.way.to) > 12.0;
-            if let Some(area) = [0.5, 0.34, 0.66].map(area_at).into_iter().find(is_free) {
-                list.faded(0.9, |list| list.rect(area, 5.0, Some(Fill::Solid(Tone::Canvas)), None));
-                label.draw_centered(list, area.centre());
-                self.labels.block(area.inflate(2.0));
-                labeled.push((text, row.sent));
+            if let Reason::EarlierStep(number) = trace.message.reason {
+                self.number_trace(list, trace, number);
+                continue;
+            }
+            let Some(words) = words(self, trace) else { continue };
+            if said.contains(&words) || self.name_trace(list, trace, &words.0) {
+                self.named_on_arrows.extend(words.1.then_some(trace.message.row.kind));
+                said.push(words);
             }
         }
     }
-}
 
-fn is_delivered(row: &MessageRow) -> bool {
-    matches!(row.fate, DeliveryStatus::Delivered | DeliveryStatus::Ignored)
+    /// A free place of this size on a path.
+    fn place_on_trace(&self, trace: &Trace, size: Point) -> Option<Rect> {
+        let area_at = |share: f32| Rect::centred(trace.way.at(share), size.x, size.y);
+        let is_free = |area: &Rect| self.labels.is_free(area, 0.0) && area.distance(trace.way.to) > 12.0;
+        [0.5, 0.34, 0.66].map(area_at).into_iter().find(is_free)
+    }
+
+    /// Returns whether the label found room. At a key step, it may also go beside a path that is too short for it.
+    fn name_trace(&mut self, list: &mut DisplayList, trace: &Trace, text: &str) -> bool {
+        let is_lit = trace.message.reason != Reason::Recent;
+        let font = if is_lit { self.sizes.body().weight(FontWeight::Strong) } else { self.sizes.heading() };
+        let label = TextBlock::line([Span::new(text, font, Tone::TextHue(self.color(&trace.message.row)))]);
+        let Some(area) = self.place_on_trace(trace, pt(label.width() + 6.0, label.height())) else {
+            let (center, toward) = (trace.way.at(0.5), trace.way.direction(0.5).perp());
+            let beside = Beside { center, clearance: pt(8.0, 8.0), toward, may_cross: true };
+            return is_lit && self.labels.draw(list, &label, beside);
+        };
+        list.faded(0.9, |list| list.rect(area, 5.0, Some(Fill::Solid(Tone::Canvas)), None));
+        label.draw_centered(list, area.centre());
+        self.labels.block(area.inflate(2.0));
+        true
+    }
+
+    /// Gives a path the number that its step has on the track.
+    fn number_trace(&mut self, list: &mut DisplayList, trace: &Trace, number: usize) {
+        let radius = 0.85 * self.sizes.label().size;
+        let Some(area) = self.place_on_trace(trace, pt(2.0, 2.0) * radius) else { return };
+        list.circle(area.centre(), radius, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(Tone::Ink2, 1.1)));
+        let label = TextBlock::line([Span::new(number.to_string(), self.sizes.heading(), Tone::Ink1)]);
+        label.draw_centered(list, area.centre());
+        self.labels.block(area.inflate(2.0));
+    }
 }
 
 /// A zigzag along a way, which is straight again at its end.

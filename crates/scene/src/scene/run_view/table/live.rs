@@ -40,7 +40,8 @@ fn follow_clock(
     let second_ago = Time(clock.now.0.saturating_sub(clock.micros_per_second));
     // When a message takes less than a tenth of a second, nearly every cell would flash.
     let flashes = 10 * recording.plan().network.delay.typical_micros() >= clock.micros_per_second;
-    let earlier = flashes.then(|| recording.last_event_before(second_ago).min(input.event));
+    let earlier =
+        (flashes && options.spotlight.is_none()).then(|| recording.last_event_before(second_ago).min(input.event));
     for row in &mut table.rows {
         // These marks belong to a single step, which goes by too quickly.
         row.is_acting = false;

@@ -2,6 +2,7 @@
 
 use super::blocks::RoleSamples;
 use crate::model::{ProcessId, ProcessNames, Set, interned};
+use crate::scene::run_view::network::parts::samples::PartSamples;
 use crate::scene::run_view::rows::Reading;
 use crate::scene::words::narration::is_program;
 use crate::sim::{CellItem, ColumnStyle, StateCell, StateColumn, World};
@@ -66,6 +67,8 @@ pub(crate) struct Samples {
     pub roles: Set<(String, String)>,
     /// In a live run, the width that the table keeps on a laptop, however its cells grow.
     pub live_width: Option<f32>,
+    /// In a live run, what Network draws beside the processes.
+    pub parts: PartSamples,
 }
 
 impl ColumnSamples {

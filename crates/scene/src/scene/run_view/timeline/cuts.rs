@@ -130,7 +130,7 @@ pub(super) fn draw(
             let font = geometry.sizes.body().weight(FontWeight::Strong);
             let tone = if is_inconsistent { Tone::TextHue(Hue::Red) } else { Tone::Ink0 };
             // The label keeps clear of the now line and of the process discs.
-            let max_x = geometry.now - 2.4 * font.size - 0.5 * input.measure.width(&cut.label, font);
+            let max_x = geometry.now_line() - 2.4 * font.size - 0.5 * input.measure.width(&cut.label, font);
             let at = if geometry.is_vertical() {
                 top + pt(4.0, -6.0)
             } else {

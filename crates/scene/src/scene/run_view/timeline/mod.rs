@@ -41,6 +41,7 @@ use super::geometry::Geometry;
 use super::legend::Symbol;
 use super::options::{RunOptions, Screen};
 use super::outline::Outline;
+use super::spotlight::Lit;
 use crate::model::{Role, RoleStyle};
 use crate::scene::draw::display_list::{DisplayList, HitShape, HitTarget, ItemGroup};
 use crate::scene::draw::glyph::GlyphKind;
@@ -106,6 +107,8 @@ pub(super) fn draw_layered(
     let first = geometry.axis.events().first().map_or(input.event, |(event, _)| event.saturating_sub(1));
     let worlds = if geometry.axis.is_dense { Vec::new() } else { worlds_at_changes(input, first, input.event) };
     let story = story::messages(input, outline, options, palette);
+    let lit = Lit::of(input, outline, options);
+    let opacity_of = |target: HitTarget| lit.as_ref().map_or(1.0, |lit| story::opacity(input, options, lit, target));
     let lay_out = |geometry: &Geometry, step_progress: f32, setbacks: Option<Vec<heads::Setback>>| {
         let mut arrows = arrows::lay_out(input, options, geometry, palette, &worlds, &story, step_progress);
         crowding::fade(&mut arrows, input, outline, options, geometry);
@@ -144,7 +147,9 @@ pub(super) fn draw_layered(
         }
         // Of the messages that leave together, the first is what the step is about, so it goes on top.
         for together in arrows.chunk_by(|one, other| (one.from, one.relevance) == (other.from, other.relevance)) {
-            together.iter().rev().for_each(|arrow| arrow.draw(list, geometry.sizes.scale));
+            for arrow in together.iter().rev() {
+                list.faded(opacity_of(HitTarget::Message(arrow.serial)), |list| arrow.draw(list, geometry.sizes.scale));
+            }
         }
         marks.iter().for_each(|mark| mark.draw(list, geometry.sizes.scale));
         stamps.iter().for_each(|stamp| stamp.draw(list, geometry.sizes.scale));
@@ -179,8 +184,10 @@ pub(super) fn draw_layered(
         starts.push((label.target, list.items.len()));
         let Some(area) = area_of(label) else { continue };
         // A label that has moved onto a timestamp gives way to it.
-        if !is_moving || is_timestamp(&label) || !timestamps.iter().any(|other| other.intersects(&area)) {
-            label.draw(list, area, &arrows, geometry.plot);
+        // At a key step, the picture stands still for long enough to leave out any other label that is in the way.
+        let obstacles = if lit.is_some() { &taken } else { &timestamps };
+        if !is_moving || is_timestamp(&label) || !obstacles.iter().any(|other| other.intersects(&area.inflate(-1.0))) {
+            list.faded(opacity_of(label.target), |list| label.draw(list, area, &arrows, geometry.plot));
             taken.push(area);
         }
     }
@@ -248,12 +255,7 @@ fn describe(input: &SceneInput<'_>, arrow: &Arrow) -> String {
     let on_its_way = input.recording.message(arrow.serial).filter(|_| matches!(arrow.ending, Ending::InFlight(_)));
     match on_its_way {
         // The usual sentence would say when the message will arrive.
-        Some(row) => format!(
-            "{} from {} to {}, in flight.",
-            sentence::message_title(input.recording, row),
-            input.names().of(row.id.from),
-            input.names().of(row.id.to)
-        ),
+        Some(row) => sentence::message_in_flight(input, row),
         None => sentence::message(input, arrow.serial),
     }
 }

@@ -1,10 +1,12 @@
 //! Finds the messages that explain how a run got to the current step. Their arrows fade only in a thick tangle.
 
 use crate::model::IndicationKind;
+use crate::scene::draw::display_list::HitTarget;
 use crate::scene::input::palette::Palette;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::run_view::options::RunOptions;
 use crate::scene::run_view::outline::Outline;
+use crate::scene::run_view::spotlight::Lit;
 use crate::scene::run_view::time_axis::arriving;
 use crate::sim::EventKind;
 use crate::trace::MessageRow;
@@ -57,6 +59,20 @@ pub(super) fn messages(
         }
     }
     serials
+}
+
+/// How visible a message or the caption of an event is in the spotlight. A move and what came of it never fade.
+pub(super) fn opacity(input: &SceneInput<'_>, options: &RunOptions, lit: &Lit, target: HitTarget) -> f32 {
+    match target {
+        HitTarget::Message(serial) => {
+            let is_kept = input.recording.message(serial).is_some_and(|row| options.kept_in_view.contains(&row.ended));
+            if is_kept || lit.has_message(serial) { 1.0 } else { lit.rest }
+        }
+        HitTarget::Event(event) if !options.kept_in_view.contains(&event) => {
+            input.recording.row(event).and_then(|row| row.at_process()).map_or(1.0, |process| lit.opacity_of(process))
+        }
+        _ => 1.0,
+    }
 }
 
 /// The events from which a chain of messages leads to the current step or to a landmark.

@@ -7,7 +7,7 @@ use super::cells::{draw_cell, width_of};
 use super::look::{hue_of, with_hue};
 use super::words::is_wrong;
 use crate::model::ProcessId;
-use crate::scene::draw::display_list::{Dash, DisplayList, Stroke};
+use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Stroke};
 use crate::scene::draw::path::{Rect, pt};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::run_view::legend::Symbol;
@@ -28,6 +28,7 @@ pub(crate) struct Belief {
     way: FlightPath,
     tag: PartItem,
     hue: Hue,
+    opacity: f32,
 }
 
 impl Network<'_> {
@@ -72,9 +73,12 @@ impl Network<'_> {
             let head = 7.0 * scale + 2.2 * width;
             let line = way.line(0.0, 1.0 - 0.6 * head / way.from.distance(way.to).max(head));
             line.windows(2).for_each(|piece| self.labels.avoid(piece[0], piece[1]));
-            list.polyline(line, stroke);
-            draw_arrowhead(list, (&way, 1.0), stroke.tone, head);
-            drawn.push(Belief { way, tag: tag.clone(), hue });
+            let opacity = self.opacity_of_process(*believer);
+            list.faded(opacity, |list| {
+                list.polyline(line, stroke);
+                draw_arrowhead(list, (&way, 1.0), stroke.tone, head);
+            });
+            drawn.push(Belief { way, tag: tag.clone(), hue, opacity });
         }
         drawn
     }
@@ -84,7 +88,7 @@ impl Network<'_> {
         let unit = 0.93 * self.sizes.type_scale();
         let pen = Pen { sizes: self.sizes, unit, before: None, progress: 1.0, glow: 0.0 };
         let mut untagged: Vec<(Hue, Vec<String>)> = Vec::new();
-        for (index, Belief { way, tag, hue }) in beliefs.into_iter().enumerate() {
+        for (index, Belief { way, tag, hue, opacity }) in beliefs.into_iter().enumerate() {
             if tag.text.is_empty() || !self.is_whole {
                 continue;
             }
@@ -94,7 +98,10 @@ impl Network<'_> {
             match areas.into_iter().find(is_free).filter(|_| index < MAX_TAGS) {
                 Some(area) => {
                     let tag = if hue_of(&tag).is_some() { tag } else { with_hue(tag, hue) };
-                    draw_cell(list, &tag.pending(false), area, pen);
+                    if opacity < 1.0 {
+                        list.rect(area, 5.0, Some(Fill::Solid(Tone::Canvas)), None);
+                    }
+                    list.faded(opacity, |list| draw_cell(list, &tag.pending(false), area, pen));
                     self.labels.block(area.inflate(2.0));
                 }
                 None => match untagged.iter_mut().find(|(known, _)| *known == hue) {

@@ -61,7 +61,8 @@ impl Pen<'_> {
     pub(crate) fn mark(&self, list: &mut DisplayList, area: Rect, radius: f32) {
         let reach = self.sizes.type_scale() * (3.5 + 5.0 * (1.0 - self.progress));
         list.faded(self.glow, |list| {
-            list.rect(area.inflate(reach), radius + reach, Some(Fill::Solid(Tone::Selection)), None);
+            let edge = Stroke::new(Tone::Halo, 2.0);
+            list.rect(area.inflate(reach), radius + reach, Some(Fill::Solid(Tone::Selection)), Some(edge));
         });
     }
 
@@ -86,8 +87,10 @@ impl Network<'_> {
         for (process, area) in self.layout.trays.clone() {
             let first = cast.parts(process).iter().find(|part| is_beside(part));
             if let Some(part) = first.filter(|part| matches!(part.form, PartForm::Queue { .. })) {
-                let drawn = queue::draw_tray(list, part, area, self.pen(process, part, 1.0));
-                self.labels.block(drawn);
+                list.faded(self.opacity_of_process(process), |list| {
+                    let drawn = queue::draw_tray(list, part, area, self.pen(process, part, 1.0));
+                    self.labels.block(drawn);
+                });
             } else {
                 // The links end at the mouth, so a line has to lead on from there.
                 let middle = area.centre().y;
@@ -95,7 +98,7 @@ impl Network<'_> {
             }
         }
         for slot in self.layout.slots.clone() {
-            self.draw_card(list, slot, table);
+            list.faded(self.opacity_of_process(slot.process), |list| self.draw_card(list, slot, table));
         }
 
         // Say what the marks mean, and what the picture leaves out.

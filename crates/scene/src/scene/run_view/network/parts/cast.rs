@@ -8,12 +8,13 @@ use crate::sim::appearance::parts_of;
 
 use super::columns::fill_in_columns;
 use super::look::role_fill;
+use super::samples::SharedCells;
 use crate::model::{ProcessId, Time};
 use crate::scene::input::scene_input::SceneInput;
-use crate::scene::run_view::options::RunOptions;
+use crate::scene::run_view::options::{Pane, RunOptions};
 use crate::scene::run_view::outline::Outline;
-use crate::scene::run_view::rows::recovered_state;
-use crate::sim::{DynValue, LocalEnv, PartItem, PartStyle, World, flags};
+use crate::scene::run_view::rows::{Readings, recovered_state};
+use crate::sim::{DynValue, EventKind, LocalEnv, PartItem, PartStyle, PartSymbol, World, flags};
 
 /// If more processes than this have parts beside them, none of those is drawn.
 pub(crate) const MAX_CARDS: usize = 12;
@@ -53,6 +54,8 @@ pub(crate) struct Cast {
     pub needs: Rc<[Needs]>,
     all: Vec<PartsData>,
     changes: Vec<Change>,
+    /// The cells of each process that are drawn as its row, and not beside it.
+    rows: Vec<Option<ProcessPart>>,
     /// Whether few enough processes have parts beside them for those to be drawn.
     pub has_cards: bool,
 }
@@ -81,7 +84,62 @@ impl Cast {
         };
         let all = ProcessId::all(input.process_count()).zip(needs.iter()).map(read).collect();
         let changes = if has_cards { reader.changes(options, now) } else { Vec::new() };
-        Cast { needs, all, changes, has_cards }
+        let mut cast = Cast { needs, all, changes, rows: Vec::new(), has_cards };
+        if options.spotlight.is_some() {
+            cast.keep_finished_tallies(input);
+        }
+        if let (Some(Pane::Cells), Some(shared)) = (options.pane, &outline.samples.parts.shared) {
+            cast.move_to_rows(shared);
+        }
+        cast
+    }
+
+    /// The message that completes a tally often resets it too. A key step is about that tally, so it's shown full.
+    fn keep_finished_tallies(&mut self, input: &SceneInput<'_>) -> Option<()> {
+        let row = input.recording.row(input.event).filter(|row| row.kind == EventKind::Deliver)?;
+        let sender = input.names().of(row.peer).to_string();
+        let change = self.changes.iter().find(|change| change.process == row.process)?;
+        let parts = &mut self.all.get_mut(row.process.index())?.parts;
+        for (index, earlier) in change.before.parts.iter().enumerate() {
+            let lacked_one = matches!(earlier.form, PartForm::Tally { needs } if earlier.marked + 1 == needs as usize);
+            let pending = |text: &str| earlier.items.iter().position(|pip| pip.is_pending && pip.text == text);
+            let vote = pending(&sender).or_else(|| pending(""));
+            let is_reset = |part: &&mut ProcessPart| match part.form {
+                PartForm::Tally { .. } => {
+                    let is_same = (part.label, &part.subject) == (earlier.label, &earlier.subject);
+                    !is_same || part.marked < earlier.marked
+                }
+                PartForm::Hidden { .. } => true,
+                _ => false,
+            };
+            if let (true, Some(vote), Some(part)) = (lacked_one, vote, parts.get_mut(index).filter(is_reset)) {
+                part.clone_from(earlier);
+                let mut pip = part.items.remove(vote).pending(false);
+                pip.symbol = pip.text.is_empty().then_some(PartSymbol::Check);
+                part.items.insert(earlier.marked.min(part.items.len()), pip);
+                part.marked += 1;
+            }
+        }
+        Some(())
+    }
+
+    fn move_to_rows(&mut self, shared: &SharedCells) {
+        let mut needs = self.needs.to_vec();
+        for ((process, data), needs) in (0..).map(ProcessId).zip(&mut self.all).zip(&mut needs) {
+            let is_owner = shared.owners.contains(&process);
+            let index = data.parts.iter().position(|part| is_owner && shared.matches(part));
+            self.rows.push(index.map(|index| data.parts.remove(index)));
+            needs.part_count = needs.part_count.saturating_sub(usize::from(is_owner));
+        }
+        self.needs = needs.into();
+    }
+
+    pub(crate) fn row(&self, process: ProcessId) -> Option<&ProcessPart> {
+        self.rows.get(process.index())?.as_ref()
+    }
+
+    pub(crate) fn has_rows_of(&self, other: &Cast) -> bool {
+        self.rows == other.rows
     }
 
     /// Whether some processes have parts beside them.
@@ -91,7 +149,7 @@ impl Cast {
 
     /// Whether the algorithm says what to draw, so that no caption has to borrow a value from the table.
     pub(crate) fn is_declared(&self) -> bool {
-        self.needs.iter().any(|needs| needs.part_count > 0 || needs.has_fill)
+        !self.rows.is_empty() || self.needs.iter().any(|needs| needs.part_count > 0 || needs.has_fill)
     }
 
     pub(crate) fn parts(&self, process: ProcessId) -> &[ProcessPart] {
@@ -137,6 +195,16 @@ fn fill_to_draw(input: &SceneInput<'_>, process: ProcessId, declared: Option<Par
 pub(crate) fn live_true_time(input: &SceneInput<'_>, options: &RunOptions) -> Time {
     let waited = options.clock.map_or(0, |clock| clock.now.since(input.world.now()));
     input.world.true_time().after(waited)
+}
+
+/// The parts of a process that is up, without anything that only the run's earlier events could tell.
+pub(crate) fn parts_in_world(world: &World, process: ProcessId) -> Option<PartsData> {
+    let host = world.host(process)?;
+    let state = host.state.as_ref()?;
+    let env = LocalEnv { me: process, process_count: world.plan().processes, clock: host.clock(world.true_time()) };
+    let mut data = parts_of(&**world.algorithm(), &**state, &env, Some(world));
+    fill_in_columns(&mut data.parts, (world, &Readings::default()), (state, &env), &|_| None);
+    Some(data)
 }
 
 pub(crate) struct PartsReader<'a> {
@@ -290,7 +358,7 @@ impl PartsReader<'_> {
         for event in (1..=input.event).rev() {
             let Some(row) = input.recording.row(event) else { break };
             let seconds = clock.now.since(row.at) as f32 / clock.micros_per_second.max(1) as f32;
-            if seconds >= GLOW_SECONDS {
+            if seconds >= GLOW_SECONDS || options.spotlight.is_some() && event < input.event {
                 break;
             }
             if input.event - event == MAX_RECENT_EVENTS {
