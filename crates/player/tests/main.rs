@@ -12,5 +12,6 @@ mod fuzz_documents;
 mod restarting;
 mod scripts;
 mod stories;
+mod story_pictures;
 mod twin_worlds;
 mod what_ifs;

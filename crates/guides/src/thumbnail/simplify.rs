@@ -105,7 +105,7 @@ pub(super) fn state(picture: &DisplayList) -> Vec<Mark> {
 
 /// The marks without the backgrounds, the highlights, and the rules that run across the whole picture.
 fn visible(picture: &DisplayList) -> Vec<Mark> {
-    let is_blank = |tone: Tone| matches!(tone, Tone::Canvas | Tone::Panel | Tone::Selection);
+    let is_blank = |tone: Tone| matches!(tone, Tone::Canvas | Tone::Panel | Tone::Selection | Tone::Halo);
     let is_seen = |mark: &Mark| {
         let has_ink = tones(mark).any(|tone| !is_blank(tone));
         let is_rule = is_hairline(mark) && mark.shape.bounds().w >= picture.width;

@@ -148,3 +148,15 @@ fn a_question_with_very_many_answers_is_refused_without_expanding_them() {
     let body = format!("question \"Which?\"\n{}", "answer \"This\" otherwise\n".repeat(60));
     assert_eq!(read("", &body).unwrap_err(), ["line 16: this question needs two to six “answer” lines"]);
 }
+
+#[test]
+fn an_ending_can_recall_a_landmark() {
+    let story = |ending: &str| format!("1 ms put x=7 at Client 1\nlandmark \"serves\" at 2\nending {ending}");
+    let recalled = |ending: &str| read("", &story(ending)).map(|it| (it.recalled_event(), it.ending));
+    assert_eq!(recalled("\"It recalls 1.\""), Ok((None, "It recalls 1.".to_owned())));
+    assert_eq!(recalled("\"Done.\" at 3 recalls 2"), Ok((Some(2), "Done.".to_owned())));
+    assert!(recalled("\"Done.\" recalls two").is_err());
+    assert_eq!(failures("", &story("\"Done.\" recalls 2")), [""; 0]);
+    let [failure] = &failures("", &story("\"Done.\" recalls 1"))[..] else { panic!("one failure") };
+    assert!(failure.contains("line 18") && failure.contains("event 1 has no landmark"), "{failure}");
+}

@@ -11,7 +11,7 @@ use crate::player::run_page::picture::side_chart::in_words;
 use crate::player::run_page::playground::clock::live_clock;
 use crate::player::run_page::playground::headline::told;
 use crate::scene::draw::display_list::{DisplayList, DrawItem, HitTarget};
-use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::draw::theme::Tone;
 use crate::scene::run_view::options::Picture;
 use crate::session::message::WriteMessage;
 use crate::session::session::Session;
@@ -37,7 +37,7 @@ fn the_process_of_the_sentence_is_marked_in_both_pictures() {
         let actor = session.recording().row(session.playback.event).unwrap().process;
         assert_eq!(run_options(&session, Screen::Laptop).told_process, Some(actor));
 
-        let yellow = |session: &Session| format!("{:?}", drawn(session)).matches("Solid(Selection)").count();
+        let yellow = |session: &Session| format!("{:?}", drawn(session)).matches("Solid(Halo)").count();
         let marked = yellow(&session);
         session.live.as_mut().unwrap().told = None;
         assert!(marked > yellow(&session), "{picture:?}");
@@ -45,26 +45,18 @@ fn the_process_of_the_sentence_is_marked_in_both_pictures() {
 }
 
 #[test]
-fn the_message_of_an_earlier_landmark_stays_until_the_experiment_ends() {
+fn the_messages_of_earlier_key_steps_come_back_at_the_ending() {
     let mut session = playground("reliable-broadcast");
     session.handle(PlayMessage::Try(Some(0)));
-    assert!((0..300).any(|_| {
-        session.run_clock(SECOND / 10);
-        session.playback.event == 8
-    }));
-    let count_paths = |options: &RunOptions| {
-        let input = session.scene_input(8.0, None, 1.0);
-        let list = session.draw_picture(&input, &outline(&session), options, (1366.0, 420.0)).list;
-        let is_path =
-            |item: &&DrawItem, hue| matches!(item, DrawItem::Polyline { stroke, .. } if stroke.tone == Tone::Hue(hue));
-        [Hue::Blue, Hue::Green].map(|hue| list.items.iter().filter(|item| is_path(item, hue)).count())
+    let count_gray_paths = |session: &Session| {
+        let is_gray = |item: &&DrawItem| matches!(item, DrawItem::Polyline { stroke, .. } if stroke.tone == Tone::Ink2);
+        drawn(session).items.iter().filter(is_gray).count()
     };
-
-    // A reached B and C, and B relayed the message to D and E. Only the path through B led to the latest step.
-    let options =
-        RunOptions { clock: Some(live_clock(&session)), motion: None, ..run_options(&session, Screen::Laptop) };
-    assert_eq!(count_paths(&options), [2, 2]);
-    assert_eq!(count_paths(&RunOptions { key_events: Vec::new(), ..options }), [1, 1]);
+    while session.playback.playing {
+        assert_eq!(count_gray_paths(&session), 0);
+        session.run_clock(SECOND);
+    }
+    assert!(count_gray_paths(&session) > 0);
 }
 
 #[test]

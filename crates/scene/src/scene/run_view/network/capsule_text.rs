@@ -44,6 +44,7 @@ impl Network<'_> {
         let is_routine =
             self.palette.is_heartbeat(row) && (self.palette.is_idle_reply(row) || !self.palette.is_reply(row));
         if !self.needs_label(flight)
+            && !self.hides_other_messages()
             && (is_routine || self.layout.is_crowd || count > MAX_CAPSULES || self.is_echo(row))
         {
             return None;

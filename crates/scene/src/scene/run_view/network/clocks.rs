@@ -21,7 +21,16 @@ const DELAYS_PER_TURN: u64 = 20;
 /// How far a clock may reach into its disc, px.
 const OVERLAP: f32 = 5.0;
 /// The sides of a disc on which its clock is tried, in order.
-const SIDES: [Point; 4] = [pt(0.0, 1.0), pt(0.0, -1.0), pt(1.0, 0.0), pt(-1.0, 0.0)];
+const SIDES: [Point; 8] = [
+    pt(0.0, 1.0),
+    pt(0.0, -1.0),
+    pt(1.0, 0.0),
+    pt(-1.0, 0.0),
+    pt(0.8, -0.8),
+    pt(-0.8, -0.8),
+    pt(0.8, 0.8),
+    pt(-0.8, 0.8),
+];
 
 impl Network<'_> {
     pub(super) fn draw_clocks(&mut self, list: &mut DisplayList) {
@@ -38,10 +47,12 @@ impl Network<'_> {
                 continue;
             }
             if has_faces {
-                self.draw_face(list, process);
+                list.faded(self.opacity_of_process(process), |list| self.draw_face(list, process));
             } else if let Some(stamp) = self.latest_stamp(process, kind) {
                 let area = self.place_clock(process, stamp.size());
-                stamp.draw(list, area, Stroke::new(Tone::Ink1, 1.25));
+                list.faded(self.opacity_of_process(process), |list| {
+                    stamp.draw(list, area, Stroke::new(Tone::Ink1, 1.25))
+                });
             }
         }
         if has_few_vectors || self.layout.is_crowd {

@@ -107,7 +107,11 @@ impl Labels {
 
     /// Whether it is also clear of every other label.
     pub(super) fn is_free(&self, area: &Rect, overlap: f32) -> bool {
-        self.has_room(area, overlap) && !self.taken.iter().any(|taken| taken.intersects(area))
+        self.has_room(area, overlap) && !self.is_taken(area)
+    }
+
+    pub(super) fn is_taken(&self, area: &Rect) -> bool {
+        self.taken.iter().any(|taken| taken.intersects(area))
     }
 
     /// How much a callout is in the way: of the lines under it, and of the labels that its pointer would cross.

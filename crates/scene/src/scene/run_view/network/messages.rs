@@ -102,6 +102,13 @@ impl Network<'_> {
         self.is_stepped() && flight.row.sent < self.input.event && !self.is_singled_out(flight)
     }
 
+    /// Whether a key step is about a message that has been on its way for a while.
+    fn is_awaited(&self, flight: &Flight) -> bool {
+        let row = &flight.row;
+        let is_on_its_way = flight.stage == Stage::Moving && !self.input.world.is_cut(row.id.from, row.id.to);
+        self.hides_other_messages() && row.sent < self.input.event && is_on_its_way
+    }
+
     fn is_named_on_arrow(&self, row: &MessageRow) -> bool {
         row.sent == self.input.event && self.named_on_arrows.contains(&row.kind)
     }
@@ -216,7 +223,7 @@ impl Network<'_> {
         if flight.is_current {
             return [&SHIFTS[..], &LOST_SHIFTS].concat();
         }
-        if flight.row.sent == self.input.event && self.options.clock.is_none() {
+        if flight.row.sent == self.input.event && self.options.clock.is_none() || self.is_awaited(flight) {
             return SHIFTS.to_vec();
         }
         // A message must not seem to have crossed a partition or passed its receiver. A process's own view can't tell
@@ -360,11 +367,16 @@ impl Network<'_> {
         let crosses: Vec<(Point, f32)> = past.filter_map(|flight| self.cross_of(flight)).collect();
         for Placed { flight, way, area, text, .. } in self.place_messages(flights) {
             let size = if text.is_some() { pt(area.w, area.h) } else { pt(10.0, 10.0) * scale };
+            // At a key step, a dot gives way to any label.
+            let mark = Rect::centred(area.centre(), size.x, size.y);
+            if text.is_none() && self.hides_other_messages() && self.labels.is_taken(&mark.inflate(-2.0)) {
+                continue;
+            }
             if text.is_some() || self.is_stepped() {
-                self.labels.block(Rect::centred(area.centre(), size.x, size.y));
+                self.labels.block(mark);
             }
             if self.is_just_sent(&flight.row) || flight.is_current && flight.stage == Stage::Moving {
-                let halo = Rect::centred(area.centre(), size.x, size.y).inflate(5.0 * scale);
+                let halo = mark.inflate(5.0 * scale);
                 list.rect(halo, 0.5 * halo.h, Some(Fill::Solid(Tone::Selection)), None);
                 self.explain(Symbol::ThisStep);
             }
@@ -381,8 +393,10 @@ impl Network<'_> {
                     draw_arrow(list, line, Stroke::new(Tone::Hue(color), 1.25), (&arrow, 8.0 * scale));
                     self.labels.block(Rect::centred(arrow.at(0.8), 12.0 * scale, 12.0 * scale));
                 }
-            } else if self.is_just_sent(&flight.row) && self.needs_label(&flight) && way.from != way.to {
-                // A crowd has no links, so only this line shows who sent the message to whom.
+            } else if (self.is_just_sent(&flight.row) && self.needs_label(&flight) || self.is_awaited(&flight))
+                && way.from != way.to
+            {
+                // In a crowd or at a key step, only this line shows who sent the message to whom.
                 let way = self.way(&flight.row, Point::default());
                 let traveled = way.line(0.0, flight.progress);
                 list.polyline(traveled, Stroke::new(Tone::Hue(color), 2.0));

@@ -216,9 +216,10 @@ impl<'a> Network<'a> {
     /// Draws the layers from back to front. `path` is how a rumor reached the selected process.
     fn draw(&mut self, list: &mut DisplayList, table: &StateTable, path: &[ProcessId]) {
         let mut flights = self.flights();
-        self.explain_messages(&flights);
-        if let Some(lit) = self.lit.as_ref().filter(|_| !self.layout.is_crowd && !self.is_too_fast()) {
-            flights.retain(|flight| lit.has_message(flight.serial));
+        match self.lit.as_ref().filter(|_| self.hides_other_messages()) {
+            // These all get labels, so the legend needn't name them.
+            Some(lit) => flights.retain(|flight| lit.has_message(flight.serial)),
+            None => self.explain_messages(&flights),
         }
         for (_, at) in self.layout.named_discs() {
             self.labels.block_disc(at, self.layout.outer_radius().max(self.layout.named_radius()));
@@ -242,6 +243,9 @@ impl<'a> Network<'a> {
         self.draw_keys(list);
         // At a key step, its own message gets the first choice of a place.
         let (first, later) = traces.split_at(usize::from(self.lit.is_some()).min(traces.len()));
+        if self.lit.is_some() {
+            traces.iter().for_each(|trace| trace.keep_clear(&mut self.labels));
+        }
         self.label_traces(list, (first, &[]));
         self.tag_beliefs(list, beliefs);
         self.tag_outlines(list, bands);
@@ -254,6 +258,11 @@ impl<'a> Network<'a> {
         if !self.symbols.contains(&symbol) {
             self.symbols.push(symbol);
         }
+    }
+
+    /// Whether only the messages of a key step are drawn. In a crowd or a blur, they only make sense all together.
+    fn hides_other_messages(&self) -> bool {
+        self.lit.is_some() && !self.layout.is_crowd && !self.is_too_fast()
     }
 
     /// How visible a process and its parts are. A crowd shows its state as a whole, so none of it fades.

@@ -56,7 +56,12 @@ impl Network<'_> {
             if self.is_pointed_at(target) {
                 list.faded(0.2, |list| list.circle(at, outer + 8.0, Some(Fill::Solid(Tone::Focus)), None));
             }
-            list.faded(self.opacity_of_process(process), |list| {
+            let opacity = self.opacity_of_process(process);
+            if opacity < 1.0 {
+                // A ring or a band must not show through.
+                list.circle(at, radius, Some(Fill::Solid(Tone::Canvas)), None);
+            }
+            list.faded(opacity, |list| {
                 if !self.layout.is_crowd {
                     self.draw_timer(list, process, at);
                 }

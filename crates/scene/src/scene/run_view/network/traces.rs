@@ -6,7 +6,7 @@
 
 use super::Network;
 use super::flight_path::FlightPath;
-use super::labels::Beside;
+use super::labels::{Beside, Labels};
 use super::links::draw_arrow;
 use crate::model::{MessageId, ProcessId};
 use crate::scene::draw::display_list::{Dash, DisplayList, Fill, HitShape, HitTarget, Stroke};
@@ -75,6 +75,15 @@ impl Candidate {
 pub(super) struct Trace {
     message: Candidate,
     way: FlightPath,
+    /// Whether another path runs close beside it.
+    has_neighbor: bool,
+}
+
+impl Trace {
+    /// Makes labels avoid this path.
+    pub(super) fn keep_clear(&self, labels: &mut Labels) {
+        self.way.line(0.0, 1.0).windows(2).for_each(|piece| labels.avoid(piece[0], piece[1]));
+    }
 }
 
 impl Network<'_> {
@@ -236,7 +245,8 @@ impl Network<'_> {
             let bend = (0.05 * link.from.distance(link.to)).min(14.0) + 26.0 * newer as f32;
             let bend = if has_two_ways && !is_along_ring { bend } else { 0.0 };
             let way = link.aside(if self.has_belief_between(from, to) { bend + 30.0 } else { bend });
-            Trace { message: *candidate, way: way.inset(layout.outer_radius() + 1.0) }
+            let has_neighbor = chosen.iter().any(|it| it.goes(to, from)) || self.has_belief_between(from, to);
+            Trace { message: *candidate, way: way.inset(layout.outer_radius() + 1.0), has_neighbor }
         };
         chosen.iter().enumerate().map(trace).collect()
     }
@@ -257,7 +267,7 @@ impl Network<'_> {
             return Vec::new();
         }
         let mut traces = self.traces();
-        for Trace { message: Candidate { serial, row, opacity, reason, .. }, way } in traces.iter().rev() {
+        for Trace { message: Candidate { serial, row, opacity, reason, .. }, way, .. } in traces.iter().rev() {
             let is_lie = row.forged && self.input.viewpoint().is_none();
             let tone = Tone::Hue(self.color(row));
             let (stroke, head) = match reason {
@@ -319,15 +329,20 @@ impl Network<'_> {
         [0.5, 0.34, 0.66].map(area_at).into_iter().find(is_free)
     }
 
-    /// Returns whether the label found room. At a key step, it may also go beside a path that is too short for it.
+    /// Returns whether the label found room. At a key step, it goes beside its path if it would cover too much there.
     fn name_trace(&mut self, list: &mut DisplayList, trace: &Trace, text: &str) -> bool {
         let is_lit = trace.message.reason != Reason::Recent;
         let font = if is_lit { self.sizes.body().weight(FontWeight::Strong) } else { self.sizes.heading() };
         let label = TextBlock::line([Span::new(text, font, Tone::TextHue(self.color(&trace.message.row)))]);
+        let (center, along) = (trace.way.at(0.5), trace.way.direction(0.5).unit());
+        let beside = Beside { center, clearance: pt(7.0, 4.0), toward: along.perp(), may_cross: false };
+        let is_short = trace.way.from.distance(trace.way.to) < 2.0 * label.width().min(label.height() / along.y.abs());
+        let covers_neighbor = trace.has_neighbor && along.y.abs() > 0.25;
+        if is_lit && (is_short || covers_neighbor) && self.labels.draw(list, &label, beside) {
+            return true;
+        }
         let Some(area) = self.place_on_trace(trace, pt(label.width() + 6.0, label.height())) else {
-            let (center, toward) = (trace.way.at(0.5), trace.way.direction(0.5).perp());
-            let beside = Beside { center, clearance: pt(8.0, 8.0), toward, may_cross: true };
-            return is_lit && self.labels.draw(list, &label, beside);
+            return is_lit && self.labels.draw(list, &label, Beside { may_cross: true, ..beside });
         };
         list.faded(0.9, |list| list.rect(area, 5.0, Some(Fill::Solid(Tone::Canvas)), None));
         label.draw_centered(list, area.centre());

@@ -180,11 +180,13 @@ pub(super) fn draw_layered(
         starts.push((HitTarget::Event(callout.event), list.items.len()));
         taken.extend(callout.draw(list, &marks, &geometry));
     }
+    // At a key step, the picture stands still for long enough to leave out any label that is in the way.
+    let current = marks.iter().find(|mark| mark.event == input.event && lit.is_some());
+    taken.extend(current.map(|mark| Rect::centred(mark.at, 4.0, 4.0)));
     for label in &placed {
         starts.push((label.target, list.items.len()));
         let Some(area) = area_of(label) else { continue };
         // A label that has moved onto a timestamp gives way to it.
-        // At a key step, the picture stands still for long enough to leave out any other label that is in the way.
         let obstacles = if lit.is_some() { &taken } else { &timestamps };
         if !is_moving || is_timestamp(&label) || !obstacles.iter().any(|other| other.intersects(&area.inflate(-1.0))) {
             list.faded(opacity_of(label.target), |list| label.draw(list, area, &arrows, geometry.plot));
