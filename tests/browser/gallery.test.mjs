@@ -19,7 +19,7 @@ async function visit(t, path, options = {}, from = site) {
   return page;
 }
 
-const names = (page) => page.locator(".tiles a:visible").allTextContents();
+const names = (page) => page.locator(".tiles a:visible b").allTextContents();
 
 /** For each of these elements, the markup of the thumbnail that it shows, or an empty string. */
 function thumbnails(elements) {
@@ -38,6 +38,8 @@ test("on a phone without scripts, every guide has a thumbnail and the chapters c
   const pictures = await thumbnails(page.locator(".tiles a"));
   assert.ok(pictures.length > 100);
   assert.deepEqual((await names(page)).filter((_, index) => pictures[index] === ""), []);
+  assert.equal(await page.locator('.tiles [data-id="raft"] span').textContent(), "Does a committed write survive if the leader crashes?");
+  assert.equal(await page.locator(".tiles span:empty").count(), 0);
   assert.equal(await page.getByRole("searchbox").count(), 0);
   assert.equal(await overflow(page), 0);
   await page.getByRole("navigation", { name: "Chapters" }).getByRole("link", { name: "Consensus" }).click();

@@ -251,7 +251,7 @@ test("Algorithms lists every algorithm, where to start, the book's route, and th
   const links = await page.locator(".tiles a").evaluateAll((links) =>
     links.map((link) => ({ path: link.pathname, isInView: link.getBoundingClientRect().bottom < innerHeight })),
   );
-  assert.ok(links.filter((link) => link.isInView).length >= 10, "the first screen shows two chapters");
+  assert.ok(links.filter((link) => link.isInView).length >= 5, "the first screen shows a row of the first chapter");
   await page.getByRole("link", { name: "Classic Paxos and Fast Paxos" }).click();
   await page.waitForURL(/compare=classic-and-fast-paxos/);
   const ids = jsonLines(command()("list", "--json")).map((algorithm) => algorithm.id);

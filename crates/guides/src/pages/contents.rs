@@ -9,6 +9,7 @@ use super::Assets;
 use super::frame::Frame;
 use crate::icon::icon;
 use crate::library::{Comparison, Library, Page};
+use crate::thumbnail;
 
 const DESCRIPTION: &str = "A short textbook on distributed algorithms. Every figure is a real run that you can step \
                            through and break, and the costs are measured from those runs.";
@@ -85,11 +86,12 @@ fn chapter(pages: &[Page], thumbnails: &Thumbnails<'_>) -> String {
 fn tile(page: &Page, thumbnails: &Thumbnails<'_>) -> String {
     let address = if page.text.is_some() { page.address() } else { format!("?algorithm={}", page.id) };
     format!(
-        "<li data-id=\"{}\"><a href=\"../{address}\" title=\"{}\">{}{}</a></li>\n",
+        "<li data-id=\"{}\"><a href=\"../{address}\" title=\"{}\">{}<b>{}</b> <span>{}</span></a></li>\n",
         page.id,
         escape(&page.summary.sentence),
         thumbnails.get(page.id.as_str()).map_or("", String::as_str),
         escape(&page.summary.title),
+        escape(&thumbnail::question(page).unwrap_or_else(|| page.summary.sentence.clone())),
     )
 }
 

@@ -49,6 +49,17 @@ pub(crate) fn of_page(page: &Page) -> Result<DisplayList, ThumbnailError> {
     moment.draw(named.unwrap_or(if section.opens_on_timeline { View::Timeline } else { View::Network }))
 }
 
+/// The question that the run in a guide's thumbnail answers. A concept has none.
+pub(crate) fn question(page: &Page) -> Option<String> {
+    let algorithm = page.algorithm.as_deref()?;
+    let fields = Fields::read(front_matter(page.text.as_deref().unwrap_or_default()), 1, &mut Mistakes::default());
+    let question = match fields.get(OPENING) {
+        Some(field) => listed_scenario(algorithm, field.value)?.declared.headline.clone(),
+        None => PlaygroundSection::read(listing(algorithm)?.current_text()).question,
+    };
+    Some(question).filter(|question| !question.is_empty())
+}
+
 /// A scenario's Timeline up to its first landmark, or its first chart if it opens as charts. The later landmarks would
 /// answer the question beside the thumbnail.
 pub(super) fn of_scenario(listing: &Listing, scenario: &'static ListedScenario) -> Result<DisplayList, ThumbnailError> {
