@@ -16,6 +16,8 @@ const FADED_OPACITY: f32 = 0.3;
 const FADE_MICROS: f32 = 250_000.0;
 /// The causes of a step are looked for among this many events before it.
 const MAX_EVENTS_READ: u32 = 120;
+/// A message is followed back through at most this many others.
+const MAX_HOPS: usize = 4;
 /// Delayed messages are looked for among this many of the newest faults and results.
 const MAX_FAULTS_READ: usize = 48;
 
@@ -65,7 +67,7 @@ impl Lit {
     pub(super) fn of(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions) -> Option<Lit> {
         let spotlight = options.spotlight.as_ref()?;
         let palette = Palette::of(input);
-        let causes = causes(input, outline, &palette);
+        let causes = causes(input, outline, &palette, spotlight.ending.is_some());
         let mut processes = named_processes(input, &spotlight.sentence);
         let mut open_messages = effects(input, spotlight, &palette, (&causes, &processes));
 
@@ -100,12 +102,18 @@ pub(super) fn delivered_at(input: &SceneInput<'_>, event: u32) -> Option<(u32, M
 }
 
 /// The step's own message, the request that it answers, and the others like it that the process has been counting.
-fn causes(input: &SceneInput<'_>, outline: &Outline, palette: &Palette<'_>) -> Vec<u32> {
+fn causes(input: &SceneInput<'_>, outline: &Outline, palette: &Palette<'_>, is_ending: bool) -> Vec<u32> {
     let Some((serial, own)) = delivered_at(input, input.event) else { return Vec::new() };
     let actor = own.id.to;
     let mut causes = vec![serial];
-    let request = delivered_at(input, own.sent).filter(|(_, it)| it.id.from == actor && palette.is_reply(&own));
-    causes.extend(request.map(|(serial, _)| serial));
+    let before = |(_, row): &(u32, MessageRow)| delivered_at(input, row.sent).filter(|_| row.sent < row.ended);
+    let hops: Vec<(u32, MessageRow)> = std::iter::successors(before(&(serial, own)), before).take(MAX_HOPS).collect();
+
+    // A request may have gone through helpers. An ending also shows the whole way of a message that was passed on.
+    let request = hops.iter().position(|(_, hop)| hop.id.from == actor).filter(|_| palette.is_reply(&own));
+    let is_passed_on = |(_, hop): &&(u32, MessageRow)| is_ending && hop.kind == own.kind && hop.id.to != actor;
+    let count = request.map_or_else(|| hops.iter().take_while(is_passed_on).count(), |index| index + 1);
+    causes.extend(hops[..count].iter().map(|(serial, _)| *serial));
 
     // A process counts from the last time that it had something to say.
     let mut senders = vec![own.id.from];
@@ -115,7 +123,7 @@ fn causes(input: &SceneInput<'_>, outline: &Outline, palette: &Palette<'_>) -> V
             break;
         }
         let alike = delivered_at(input, event).filter(|(_, it)| it.kind == own.kind && !senders.contains(&it.id.from));
-        if let Some((serial, other)) = alike {
+        if let Some((serial, other)) = alike.filter(|(serial, _)| !causes.contains(serial)) {
             senders.push(other.id.from);
             causes.push(serial);
         }

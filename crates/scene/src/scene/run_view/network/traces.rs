@@ -213,10 +213,11 @@ impl Network<'_> {
 
             // Among many processes, the two directions of a link share one path, unless a key step needs the second.
             let is_lit = matches!(candidate.reason, Reason::Cause | Reason::Effect);
+            let is_own = is_lit && (candidate.row.ended == self.input.event || candidate.reason == Reason::Effect);
             let shares_path = !has_two_ways && !is_lit;
             let newer = chosen.iter().filter(|it| it.goes(from, to) || shares_path && it.goes(to, from)).count();
             let room = if count == 2 { MAX_BETWEEN_TWO } else { 1 };
-            let has_room = newer < room && (is_lit || !self.has_belief_between(from, to));
+            let has_room = newer < room && (is_own || !self.has_belief_between(from, to));
 
             // In a playground, paths that arch over other processes soon become a tangle.
             let is_arch = self.options.clock.is_some()
@@ -355,6 +356,7 @@ impl Network<'_> {
         let radius = 0.85 * self.sizes.label().size;
         let Some(area) = self.place_on_trace(trace, pt(2.0, 2.0) * radius) else { return };
         list.circle(area.centre(), radius, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(Tone::Ink2, 1.1)));
+        self.explain(Symbol::Line(Stroke::new(Tone::Ink2, 1.25), "message of an earlier key step"));
         let label = TextBlock::line([Span::new(number.to_string(), self.sizes.heading(), Tone::Ink1)]);
         label.draw_centered(list, area.centre());
         self.labels.block(area.inflate(2.0));
