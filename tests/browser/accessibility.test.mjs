@@ -176,7 +176,7 @@ const TOURS = {
     { path: "/guides/", wait: false },
     ["the gallery", ".tiles"],
     ["a guide", ".listing", guide("saga/"), unfold("main")],
-    ["a concept's page", "text=Open the lab", guide(""), follow("Linearizability")],
+    ["a concept's page", "text=Open the lab", guide(""), follow(/^Linearizability /)],
     ["the route through the book", "text=Orrery covers all", (page) => page.emulateMedia({ colorScheme: "dark" }), guide("route/")],
   ],
   "a phone": [

@@ -261,7 +261,7 @@ test("Algorithms lists every algorithm, where to start, the book's route, and th
 
 test("linearizability has a page that is listed, comes first in the search, and leads to its lab", async (t) => {
   const page = await visit(t, "/guides/");
-  await page.getByRole("link", { name: "Linearizability", exact: true }).waitFor();
+  await page.getByRole("link", { name: /^Linearizability / }).waitFor();
   await page.keyboard.press("/");
   await page.getByRole("combobox", { name: "Search" }).fill("linearizability");
   await until(async () => assert.match(await page.getByRole("option").first().innerText(), /behave like a single copy/));

@@ -40,6 +40,8 @@ test("a message's name has the same extra color in the headline as on the canvas
   const { page, context, faults } = await openPlayground(site, "cache-aside");
   await clickButton(page, /^Play a story/);
   await untilHeadline(page, /because the DELETE has invalidated/);
+  // In Network, colors stand for this algorithm's values.
+  await clickButton(page, /^Timeline$/);
   await elapse(page, 0.5);
   const color = await page.locator("h1 .colored.teal").evaluate((word) => getComputedStyle(word).color);
   const isPainted = await page.evaluate((color) => {
@@ -64,9 +66,10 @@ test("the first story plays by itself and pauses at its ending, and the button a
   assert.equal(await page.locator("h1 .is-told").textContent(), "Client 2");
   assert.match(await page.locator("#state-picture").textContent(), /shared/);
   await clickButton(page, "Back one step");
+  await clickButton(page, /^Timeline$/);
   const color = (selector) => page.locator(selector).first().evaluate((element) => getComputedStyle(element).color);
   assert.equal(await page.locator("h1 .colored.magenta").first().textContent(), "DIE");
-  assert.notEqual(await color("h1 .colored.magenta"), await color("h1"), "a rejection has the color of its capsule");
+  assert.notEqual(await color("h1 .colored.magenta"), await color("h1"), "a rejection has the color of its arrow");
   await clickButton(page, /^Play$/);
   await untilHeadline(page, /^The result is x = 2 and y = 1/);
   assert.match(await page.locator("[role=status][aria-live]").first().textContent(), /^The result is x = 2 and y = 1/);

@@ -139,6 +139,9 @@ impl Player {
         if self.live.is_some() && self.recording().algorithm().picture_title().is_some() || self.has_chart() {
             self.pins.picture.take_if(|picture| *picture != Picture::Timeline);
         }
+        if self.pins.picture == Some(Picture::Cells) {
+            self.pins.picture = Some(Picture::Network).filter(|_| next.live.is_none());
+        }
         (self.guide, self.live) = (Guidance::None, None);
         self.undo_stack = UndoStack::default();
         self.replace_run(next);

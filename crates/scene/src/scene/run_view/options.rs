@@ -236,8 +236,14 @@ impl RunOptions {
     pub(super) fn is_held(&self, input: &SceneInput<'_>) -> bool {
         self.clock.is_some_and(|clock| clock.now == input.world.now())
             && (self.told_process.is_some()
-                || self.spotlight.is_some()
+                || self.spotlight_at(input).is_some()
                 || self.motion.is_some_and(|motion| motion.held_event == input.event))
+    }
+
+    /// The spotlight, if this picture is of its moment. The frames of a video share their options.
+    pub(super) fn spotlight_at(&self, input: &SceneInput<'_>) -> Option<&Spotlight> {
+        let stands_still = self.clock.is_some_and(|clock| clock.now == input.world.now());
+        self.spotlight.as_ref().filter(|spotlight| stands_still && spotlight.event == input.event)
     }
 
     pub(super) fn open_question(&self) -> Option<&QuestionMarks> {

@@ -11,9 +11,9 @@ use crate::scene::words::generic::message_name;
 use crate::sim::{DeliveryStatus, EventKind};
 use crate::trace::MessageRow;
 
-/// The opacity of whatever isn't lit, and how long it takes to fade to that, in real microseconds.
+/// The opacity of whatever isn't lit, and how long it takes to fade to that.
 const FADED_OPACITY: f32 = 0.3;
-const FADE_MICROS: f32 = 250_000.0;
+const FADE_SECONDS: f32 = 0.25;
 /// The causes of a step are looked for among this many events before it.
 const MAX_EVENTS_READ: u32 = 120;
 /// A message is followed back through at most this many others.
@@ -24,6 +24,7 @@ const MAX_FAULTS_READ: usize = 48;
 /// A story that stands at one of its key steps.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Spotlight {
+    pub event: u32,
     /// What the heading says. The processes and the messages that it names stay lit.
     pub sentence: String,
     /// An ending sums up the whole story, so no process fades there.
@@ -65,7 +66,7 @@ pub(super) struct Lit {
 
 impl Lit {
     pub(super) fn of(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions) -> Option<Lit> {
-        let spotlight = options.spotlight.as_ref()?;
+        let spotlight = options.spotlight_at(input)?;
         let palette = Palette::of(input);
         let causes = causes(input, outline, &palette, spotlight.ending.is_some());
         let mut processes = named_processes(input, &spotlight.sentence);
@@ -79,8 +80,8 @@ impl Lit {
 
         // A fault of the whole network is about everybody.
         let fades = spotlight.ending.is_none() && input.acting_process().is_some();
-        let held_micros = options.motion.map_or(FADE_MICROS, |motion| motion.held_micros as f32);
-        let rest = if fades { 1.0 - (1.0 - FADED_OPACITY) * (held_micros / FADE_MICROS).min(1.0) } else { 1.0 };
+        let held = options.motion.map_or(FADE_SECONDS, |motion| motion.held_seconds_since(input.event));
+        let rest = if fades { 1.0 - (1.0 - FADED_OPACITY) * (held / FADE_SECONDS).min(1.0) } else { 1.0 };
         Some(Lit { causes, open_messages, processes, rest })
     }
 
@@ -122,7 +123,8 @@ fn causes(input: &SceneInput<'_>, outline: &Outline, palette: &Palette<'_>, is_e
         if row.kind.is_fault() || row.sent > 0 && !outline.is_routine(event) {
             break;
         }
-        let alike = delivered_at(input, event).filter(|(_, it)| it.kind == own.kind && !senders.contains(&it.id.from));
+        let is_alike = |it: &MessageRow| (it.kind, it.sign) == (own.kind, own.sign) && !palette.is_heartbeat(it);
+        let alike = delivered_at(input, event).filter(|(_, it)| is_alike(it) && !senders.contains(&it.id.from));
         if let Some((serial, other)) = alike.filter(|(serial, _)| !causes.contains(serial)) {
             senders.push(other.id.from);
             causes.push(serial);
@@ -135,7 +137,10 @@ fn causes(input: &SceneInput<'_>, outline: &Outline, palette: &Palette<'_>, is_e
 fn is_named(input: &SceneInput<'_>, row: &MessageRow, sentence: &str, causes: &[u32]) -> bool {
     let name = message_name(&**input.recording.algorithm(), row.kind);
     let mut kinds = causes.iter().filter_map(|serial| Some(input.recording.message(*serial)?.kind));
-    !name.is_empty() && sentence.contains(name) && kinds.all(|kind| kind != row.kind)
+    let spellings = [name.to_owned(), format!("{name}s")];
+    !name.is_empty()
+        && split_names(sentence, &spellings).iter().any(|(_, is_name)| *is_name)
+        && kinds.all(|kind| kind != row.kind)
 }
 
 /// What the step has sent, as far as that is its point. An ending only keeps what it names.

@@ -103,7 +103,7 @@ fn the_headline_leaves_a_word_plain_if_it_is_drawn_in_several_colors() {
     session.handle(PlayMessage::Try(Some(0)));
     (0..240).for_each(|_| _ = session.run_clock(250_000));
     let words: Vec<String> = session.colored_words().into_iter().map(|(word, _)| word).collect();
-    assert_eq!(words, ["STATE"]);
+    assert_eq!(words, [""; 0]);
 }
 
 #[test]

@@ -7,17 +7,18 @@ use crate::player::run_page::story::{Story, story};
 use crate::player::shown::Shown;
 use crate::scene::run_view::spotlight::{Recall, Spotlight, StoryEnding};
 
-/// The spotlight is on while a story holds or pauses at a key step. Whoever inspects something needs the whole picture.
+/// The spotlight is on while a story holds or pauses at a key step. Whoever inspects something, or has just made a
+/// move and may make another, needs the whole picture.
 pub(crate) fn spotlight(shown: &Shown) -> Option<Spotlight> {
     let event = shown.playback.event;
     let told = told(shown).filter(|told| told.event == event)?;
-    let story = story(shown).filter(|story| story.has_step(event))?;
+    let story = story(shown).filter(|story| story.has_step(event) && !story.moves.contains(&event))?;
     let stands_still = (!shown.playback.playing || shown.playback.holds.left > 0) && now(shown) == told.world.now();
     if !stands_still || shown.has_card() {
         return None;
     }
     let ending = (event == story.end()).then(|| ending(shown, &story));
-    Some(Spotlight { sentence: told.headline.clone(), ending })
+    Some(Spotlight { event, sentence: told.headline.clone(), ending })
 }
 
 fn ending(shown: &Shown, story: &Story) -> StoryEnding {

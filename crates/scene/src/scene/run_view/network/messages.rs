@@ -109,8 +109,8 @@ impl Network<'_> {
         self.hides_other_messages() && row.sent < self.input.event && is_on_its_way
     }
 
-    fn is_named_on_arrow(&self, row: &MessageRow) -> bool {
-        row.sent == self.input.event && self.named_on_arrows.contains(&row.kind)
+    fn is_named_on_arrow(&self, row: &MessageRow, text: &str) -> bool {
+        row.sent == self.input.event && self.named_on_arrows.iter().any(|named| named == text)
     }
 
     fn capsule_height(&self) -> f32 {
@@ -293,7 +293,7 @@ impl Network<'_> {
             () => 2,
         };
         for flight in (0..4).flat_map(|turn| flights.iter().filter(is_drawn).filter(move |it| rank(it) == turn)) {
-            let text = self.capsule_text(flight, count).filter(|_| !self.is_named_on_arrow(&flight.row));
+            let text = self.capsule_text(flight, count).filter(|text| !self.is_named_on_arrow(&flight.row, text));
             let dot = pt(10.0, 10.0) * scale;
             let size =
                 text.as_ref().map_or(dot, |text| pt(text_width(text, font) + 1.1 * font.size, self.capsule_height()));

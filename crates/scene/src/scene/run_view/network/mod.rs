@@ -176,8 +176,8 @@ struct Network<'a> {
     /// At a key step, what stays at full strength.
     lit: Option<Lit>,
     labels: Labels,
-    /// The kinds of message that a key step has sent and named on their arrows, and that so need no capsule.
-    named_on_arrows: Vec<u16>,
+    /// The labels on the arrows of what a key step has sent. No capsule has to repeat them.
+    named_on_arrows: Vec<String>,
     /// What the legend has to explain.
     symbols: Vec<Symbol>,
 }

@@ -36,7 +36,7 @@ impl<'a> Recalled<'a> {
         options: &RunOptions,
         width: f32,
     ) -> Option<Recalled<'a>> {
-        let ending = options.spotlight.as_ref()?.ending.as_ref()?;
+        let ending = options.spotlight_at(now)?.ending.as_ref()?;
         let has_room = options.screen != Screen::Phone && width >= MIN_WIDTH * Sizes::of(options.screen).scale;
         let recall = ending.recall.filter(|_| has_room)?;
 
@@ -59,7 +59,11 @@ impl<'a> Recalled<'a> {
             clock: options.clock.map(|clock| LiveClock { now: input.world.now(), ..clock }),
             motion: None,
             told_process: input.acting_process(),
-            spotlight: Some(Spotlight { sentence: String::new(), ending: Some(StoryEnding::default()) }),
+            spotlight: Some(Spotlight {
+                event: recall.event,
+                sentence: String::new(),
+                ending: Some(StoryEnding::default()),
+            }),
             ..options.clone()
         };
         let earlier = Cast::of(&input, outline, &options);
@@ -84,7 +88,7 @@ impl<'a> Recalled<'a> {
             (Some(Pane::Cells), Some(shared)) => {
                 Rows { input, cast: &self.cast, options, lit: None }.draw(list, shared, inner);
             }
-            (Some(Pane::State), _) => _ = draw_centered(list, input, options, inner),
+            (Some(Pane::State), _) => _ = draw_centered(list, input, outline, options, inner),
             _ => {
                 let roles: StateTable = table_of(input, outline, &input.lanes(), &[]);
                 Network::new((input, &self.cast), outline, options, inner, true).draw(list, &roles, &[]);

@@ -161,7 +161,7 @@ impl Network<'_> {
         }
 
         // An old message explains nothing in a blur of others.
-        let ending = self.options.spotlight.as_ref().and_then(|spotlight| spotlight.ending.as_ref());
+        let ending = self.options.spotlight_at(input).and_then(|spotlight| spotlight.ending.as_ref());
         let steps = ending.filter(|_| !self.is_too_fast()).map_or(&[][..], |ending| &ending.earlier_steps);
         for (index, event) in steps.iter().enumerate().rev().take(MAX_EARLIER_STEPS) {
             let delivered = self.delivered_at(*event).filter(|(serial, _)| !lit.causes.contains(serial));
@@ -317,7 +317,7 @@ impl Network<'_> {
             }
             let Some(words) = words(self, trace) else { continue };
             if said.contains(&words) || self.name_trace(list, trace, &words.0) {
-                self.named_on_arrows.extend(words.1.then_some(trace.message.row.kind));
+                self.named_on_arrows.extend(words.1.then(|| words.0.clone()));
                 said.push(words);
             }
         }

@@ -1,5 +1,6 @@
 //! The state table of a picture. With a live clock, its timers keep draining, and a change stays marked for a second.
 
+use super::cells::is_placeholder;
 use super::model::{StateTable, TableCell, table_of};
 use super::plan::TablePlan;
 use crate::model::{ProcessId, Time};
@@ -8,7 +9,7 @@ use crate::scene::run_view::geometry::Geometry;
 use crate::scene::run_view::options::{LiveClock, RunOptions};
 use crate::scene::run_view::outline::Outline;
 use crate::scene::run_view::rows::{Reading, timer_cell};
-use crate::sim::{ColumnStyle, StateCell, StateColumn};
+use crate::sim::{ColumnStyle, StateCell, StateColumn, ViewSpec};
 
 /// A change stays marked for at most this many steps of its process, because each of them costs a replay in every frame.
 const MAX_MARKED_STEPS: usize = 3;
@@ -40,11 +41,13 @@ fn follow_clock(
     let second_ago = Time(clock.now.0.saturating_sub(clock.micros_per_second));
     // When a message takes less than a tenth of a second, nearly every cell would flash.
     let flashes = 10 * recording.plan().network.delay.typical_micros() >= clock.micros_per_second;
-    let earlier =
-        (flashes && options.spotlight.is_none()).then(|| recording.last_event_before(second_ago).min(input.event));
+    let earlier = (flashes && options.spotlight_at(input).is_none())
+        .then(|| recording.last_event_before(second_ago).min(input.event));
     for row in &mut table.rows {
         // These marks belong to a single step, which goes by too quickly.
         row.is_acting = false;
+        row.is_role_silent =
+            row.role == ViewSpec::new().plain_role || outline.samples.only_role.as_ref() == Some(&row.role);
         // The row that the headline is about shows what that very step has changed.
         let is_told =
             options.is_told(row.process) && input.acting_process() == Some(row.process) && clock.now == world.now();
@@ -53,8 +56,9 @@ fn follow_clock(
 
         // A cell may have changed several times, and it says what it was before the last of them.
         let mark = |cell: &mut TableCell, was: Option<StateCell>| {
-            let marked = TableCell::new(std::mem::take(&mut cell.content), was);
-            *cell = TableCell { awaited: std::mem::take(&mut cell.awaited), ..marked };
+            let mut marked = TableCell::new(std::mem::take(&mut cell.content), was);
+            marked.was = marked.was.map(|was| if is_nothing(&was) { StateCell::Blank } else { was });
+            *cell = TableCell { awaited: std::mem::take(&mut cell.awaited), states_threshold: true, ..marked };
         };
         for (cell, column) in row.cells.iter_mut().zip(&table.columns) {
             let was = match (column.column.style, world.host(row.process)) {
@@ -78,6 +82,15 @@ fn follow_clock(
             let was = values.find(|(_, was)| *was != cell.content);
             mark(cell, was.map(|(_, was)| was.clone()));
         }
+    }
+}
+
+/// Whether a cell held nothing. The yellow of its change then says enough.
+fn is_nothing(cell: &StateCell) -> bool {
+    match cell {
+        StateCell::Value(item) => is_placeholder(item),
+        StateCell::Queue(items) | StateCell::Versions(items) => items.is_empty(),
+        _ => false,
     }
 }
 

@@ -7,6 +7,7 @@ use crate::model::process_parts::{PartForm, PartsData, ProcessPart};
 use crate::sim::appearance::parts_of;
 
 use super::columns::fill_in_columns;
+use super::last_vote::LastVote;
 use super::look::role_fill;
 use super::samples::SharedCells;
 use crate::model::{ProcessId, Time};
@@ -14,7 +15,8 @@ use crate::scene::input::scene_input::SceneInput;
 use crate::scene::run_view::options::{Pane, RunOptions};
 use crate::scene::run_view::outline::Outline;
 use crate::scene::run_view::rows::{Readings, recovered_state};
-use crate::sim::{DynValue, EventKind, LocalEnv, PartItem, PartStyle, PartSymbol, World, flags};
+use crate::scene::run_view::spotlight::Lit;
+use crate::sim::{DynValue, LocalEnv, PartItem, PartStyle, World, flags};
 
 /// If more processes than this have parts beside them, none of those is drawn.
 pub(crate) const MAX_CARDS: usize = 12;
@@ -85,8 +87,8 @@ impl Cast {
         let all = ProcessId::all(input.process_count()).zip(needs.iter()).map(read).collect();
         let changes = if has_cards { reader.changes(options, now) } else { Vec::new() };
         let mut cast = Cast { needs, all, changes, rows: Vec::new(), has_cards };
-        if options.spotlight.is_some() {
-            cast.keep_finished_tallies(input);
+        if let Some(lit) = Lit::of(input, outline, options) {
+            cast.keep_finished_tallies(input, outline, &lit.causes);
         }
         if let (Some(Pane::Cells), Some(shared)) = (options.pane, &outline.samples.parts.shared) {
             cast.move_to_rows(shared);
@@ -95,29 +97,13 @@ impl Cast {
     }
 
     /// The message that completes a tally often resets it too. A key step is about that tally, so it's shown full.
-    fn keep_finished_tallies(&mut self, input: &SceneInput<'_>) -> Option<()> {
-        let row = input.recording.row(input.event).filter(|row| row.kind == EventKind::Deliver)?;
-        let sender = input.names().of(row.peer).to_string();
-        let change = self.changes.iter().find(|change| change.process == row.process)?;
-        let parts = &mut self.all.get_mut(row.process.index())?.parts;
-        for (index, earlier) in change.before.parts.iter().enumerate() {
-            let lacked_one = matches!(earlier.form, PartForm::Tally { needs } if earlier.marked + 1 == needs as usize);
-            let pending = |text: &str| earlier.items.iter().position(|pip| pip.is_pending && pip.text == text);
-            let vote = pending(&sender).or_else(|| pending(""));
-            let is_reset = |part: &&mut ProcessPart| match part.form {
-                PartForm::Tally { .. } => {
-                    let is_same = (part.label, &part.subject) == (earlier.label, &earlier.subject);
-                    !is_same || part.marked < earlier.marked
-                }
-                PartForm::Hidden { .. } => true,
-                _ => false,
-            };
-            if let (true, Some(vote), Some(part)) = (lacked_one, vote, parts.get_mut(index).filter(is_reset)) {
-                part.clone_from(earlier);
-                let mut pip = part.items.remove(vote).pending(false);
-                pip.symbol = pip.text.is_empty().then_some(PartSymbol::Check);
-                part.items.insert(earlier.marked.min(part.items.len()), pip);
-                part.marked += 1;
+    fn keep_finished_tallies(&mut self, input: &SceneInput<'_>, outline: &Outline, causes: &[u32]) -> Option<()> {
+        let vote = LastVote::of(input, outline, causes)?;
+        let process = input.acting_process()?;
+        let change = self.changes.iter().find(|change| change.process == process)?;
+        for (earlier, part) in change.before.parts.iter().zip(&mut self.all.get_mut(process.index())?.parts) {
+            if let Some(full) = vote.completed(earlier, part) {
+                *part = full;
             }
         }
         Some(())
@@ -358,7 +344,7 @@ impl PartsReader<'_> {
         for event in (1..=input.event).rev() {
             let Some(row) = input.recording.row(event) else { break };
             let seconds = clock.now.since(row.at) as f32 / clock.micros_per_second.max(1) as f32;
-            if seconds >= GLOW_SECONDS || options.spotlight.is_some() && event < input.event {
+            if seconds >= GLOW_SECONDS || options.spotlight_at(input).is_some() && event < input.event {
                 break;
             }
             if input.event - event == MAX_RECENT_EVENTS {

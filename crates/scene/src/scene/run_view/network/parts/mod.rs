@@ -26,6 +26,8 @@ pub(crate) mod queue;
 
 mod tally;
 
+mod last_vote;
+
 mod gauge;
 
 mod clock;

@@ -47,7 +47,8 @@ struct Grid {
 }
 
 impl Grid {
-    fn new(shared: &SharedCells, area: Rect, sizes: &Sizes) -> Grid {
+    /// The cells get the size at which `shared` fits. `longest` is the length of the longest row right now.
+    fn new((shared, longest): (&SharedCells, usize), area: Rect, sizes: &Sizes) -> Grid {
         let row_count = shared.owners.len() as f32;
         let height = ROW_HEIGHT + if shared.has_second_line { SECOND_LINE_HEIGHT } else { 0.0 };
         let radius = (0.36 * area.h / row_count).min(sizes.disc_radius * 1.45);
@@ -63,7 +64,7 @@ impl Grid {
         let count_width = text_width(&format!("+{} ", shared.count), sizes.label()) + 4.0;
         let left = if by_width < unit { left + count_width } else { left };
         let fitting = (((area.right() - left + 0.5) / step) as usize).max(1);
-        let skipped = shared.count.saturating_sub(fitting);
+        let skipped = longest.saturating_sub(fitting);
 
         let spare = 0.5 * (area.right() - left - step * shared.count as f32).max(0.0);
         let pitch = (area.h / row_count).min((cell.y + 3.0 * ROW_GAP * unit).max(3.0 * radius));
@@ -81,11 +82,14 @@ impl Rows<'_> {
     pub(crate) fn draw(&self, list: &mut DisplayList, sampled: &SharedCells, area: Rect) {
         // The rows keep the size of the rehearsal until a move or a free run outgrows it.
         let mut shared = sampled.clone();
-        sampled.owners.iter().filter_map(|owner| self.cast.row(*owner)).for_each(|part| shared.include(part));
+        let parts = sampled.owners.iter().filter_map(|owner| self.cast.row(*owner));
+        parts.clone().for_each(|part| shared.include(part));
+        let longest = parts.map(|part| part.left_out + part.items.len()).max().unwrap_or(0);
         let sizes = Sizes::of(self.options.screen);
         let font = sizes.body().weight(FontWeight::Strong);
         let title_height = 1.5 * font.size;
-        let grid = Grid::new(&shared, Rect { y: area.y + title_height, h: area.h - title_height, ..area }, sizes);
+        let grid =
+            Grid::new((&shared, longest), Rect { y: area.y + title_height, h: area.h - title_height, ..area }, sizes);
 
         let above = grid.origin.y - 0.5 * grid.cell.y.max(2.0 * grid.radius) - 0.7 * font.size;
         list.text(Text::new(shared.label, pt(grid.left, above), font, Tone::Ink1));
@@ -117,9 +121,11 @@ impl Rows<'_> {
         let (progress, glow) = change.map_or((1.0, 0.0), |change| (change.progress, change.glow));
         let pen = Pen { sizes, unit: grid.unit, before, progress, glow };
 
-        let hidden = grid.skipped.min(left_out + items.len());
+        // A row may also lack its first cells because a snapshot has replaced them.
+        let hidden = grid.skipped.max(left_out).min(left_out + items.len());
         if hidden > 0 {
-            let at = pt(grid.left - 6.0, y + sizes.label().baseline_offset());
+            let at =
+                pt(grid.cell_area(hidden.saturating_sub(grid.skipped), y).x - 6.0, y + sizes.label().baseline_offset());
             list.text(Text::new(format!("+{hidden}"), at, sizes.label(), Tone::Ink1).end());
         }
         if left_out + items.len() == 0 {
