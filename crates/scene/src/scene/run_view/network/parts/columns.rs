@@ -9,7 +9,7 @@ use super::look::with_hue;
 use crate::model::{ProcessId, ProcessNames};
 use crate::scene::run_view::rows::{Reading, Readings};
 use crate::scene::run_view::table::strips::tint_of;
-use crate::sim::{CellItem, ColumnStyle, DynValue, LocalEnv, PartItem, StateCell, World};
+use crate::sim::{CellItem, ColumnStyle, DynValue, LocalEnv, PartItem, PartSymbol, StateCell, World};
 
 /// Replaces each part that names a column by that column's cell. `finished` gives a quorum or a result that the process has forgotten.
 pub(crate) fn fill_in_columns(
@@ -66,11 +66,11 @@ fn part_of(label: &'static str, cell: &StateCell, process_count: u16, names: Pro
             part(PartForm::Cells, versions.iter().rev().map(|item| item_of(item).under(&item.note)).collect())
         }
         StateCell::Log { first, committed, .. } => {
-            let mark = |(index, item): (u32, PartItem)| {
-                let is_pending = item.is_pending || index > *committed;
-                item.pending(is_pending)
+            let mark = |(index, entry): (u32, &CellItem)| {
+                let item = item_of(entry).under(&entry.note);
+                if entry.is_pending || index > *committed { item.pending(true) } else { item.symbol(PartSymbol::Check) }
             };
-            let log = part(PartForm::Cells, (*first..).zip(items()).map(mark).collect());
+            let log = part(PartForm::Cells, (*first..).zip(cell.items()).map(mark).collect());
             ProcessPart { left_out: log.left_out + first.saturating_sub(1) as usize, ..log }
         }
         StateCell::Quorum { members, needed, total, subject } => {
