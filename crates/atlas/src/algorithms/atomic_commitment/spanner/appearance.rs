@@ -9,7 +9,6 @@ impl Appearance for Spanner {
     const TAKEAWAY: &'static str = "Waiting out a bounded clock error makes timestamps follow real-time order.";
     const NEXT: &'static str = "calvin";
     const VIEW: ViewSpec = view::VIEW;
-    const CLOCK: Option<ClockKind> = Some(ClockKind::Physical);
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide, IndicationKind::Deliver];
 
     fn role(&self) -> Role {
@@ -53,7 +52,7 @@ impl Appearance for Spanner {
 
         let item = |at: u64, value: u32| {
             let timestamp = if at == 0 { "no time yet".to_owned() } else { format!("at {}", at / MILLISECOND) };
-            PartItem::new(format!("{key}={value}")).under(timestamp).color_of(env.me)
+            PartItem::new(format!("{key}={value}")).under(timestamp).color(0)
         };
         let versions = &shard.versions.0;
         let locked = shard.lock.as_ref().map(|write| (write.timestamp, write.value));

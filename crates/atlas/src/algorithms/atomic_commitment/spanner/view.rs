@@ -38,7 +38,7 @@ pub const VIEW: ViewSpec = ViewSpec::new()
         MessageLabel::new("PREPARE", "value {value}").phase(LOCKING),
         MessageLabel::new("PREPARED", "timestamp ≥ {timestamp}").phase(LOCKING).reply(),
         MessageLabel::new("COMMIT", "timestamp {timestamp}").phase(COMMITTING),
-        MessageLabel::new("DONE", "timestamp {timestamp}").capsule("timestamp").phase(COMMITTING).reply().like("WRITE"),
+        MessageLabel::new("DONE", "timestamp {timestamp}").phase(COMMITTING).reply().like("WRITE"),
         MessageLabel::new("READ", "timestamp {timestamp}").phase(READING),
         MessageLabel::new("VALUE", "{value}").phase(READING).reply().like("READ"),
     ])

@@ -14,7 +14,7 @@ impl Appearance for Uniform {
     const NEXT: &'static str = "causal-broadcast";
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
-        .layout(NetworkLayout::Circle, &[])
+        .layout(NetworkLayout::Rows, &[""])
         .plain_role("receiver")
         .columns(&[
             StateColumn::new("ack").shown_as("acks").note("who has the message").counts(&["DATA"]),
@@ -35,6 +35,7 @@ impl Appearance for Uniform {
         ]);
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+        parts.place(0);
         suspicions(parts, self.crashed.iter().copied());
         latest_deliveries(parts, &self.delivered);
 

@@ -1,7 +1,7 @@
 //! What Network draws for a general: its decision, and the votes that led to it.
 
 use super::*;
-use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
+use crate::sim::{PartItem, PartSymbol, ProcessParts};
 
 pub(super) fn declare(general: &General, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
     // With three generals, a commander in the middle would stand between the other two.
@@ -37,7 +37,7 @@ pub(super) fn declare(general: &General, parts: &mut ProcessParts, env: &LocalEn
 
 fn order_item(text: &str, order: Order) -> PartItem {
     match order {
-        Order::Attack => PartItem::new(text).style(PartStyle::Active).symbol(PartSymbol::Up),
-        Order::Retreat => PartItem::new(text).style(PartStyle::Waiting).symbol(PartSymbol::Down),
+        Order::Attack => PartItem::new(text).color(0).symbol(PartSymbol::Up),
+        Order::Retreat => PartItem::new(text).color(3).symbol(PartSymbol::Down),
     }
 }

@@ -19,13 +19,21 @@ pub fn draw(view: &GlobalState<'_, General>) -> StatePicture {
             match vote {
                 None => cell.style(PartStyle::Faint, ""),
                 Some(_) if view.is_faulty(witness) => cell.style(PartStyle::Bad, "a traitor's account"),
-                Some(_) => {}
+                Some(order) => cell.style(style_of(order), ""),
             }
         }
-        let style = if general.decision.is_some() { PartStyle::Active } else { PartStyle::Faint };
+        let style = general.decision.map_or(PartStyle::Faint, style_of);
         picture.cell("decision", &column, word(general.decision)).style(style, "");
     }
     picture
+}
+
+/// The same colors as in Network.
+fn style_of(order: Order) -> PartStyle {
+    match order {
+        Order::Attack => PartStyle::Active,
+        Order::Retreat => PartStyle::Waiting,
+    }
 }
 
 fn word(order: Option<Order>) -> &'static str {

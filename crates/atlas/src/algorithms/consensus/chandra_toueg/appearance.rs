@@ -1,7 +1,5 @@
 //! How the pictures and the inspector show a process.
 
-use std::cmp::Ordering;
-
 use super::*;
 use crate::algorithms::replication::parts::value_color;
 use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
@@ -39,21 +37,10 @@ impl Appearance for ChandraToueg {
             None => PartItem::new(format!("in round {round}")),
         });
 
-        // Each process shows its latest or first turn as the coordinator, so the row reads as one strip of rounds.
-        let own_rounds = (round.saturating_sub(env.process_count.into()) + 1..).take(env.process_count.into());
-        let turn = own_rounds.filter(|number| coordinator_of(*number, env.process_count) == env.me).map(|number| {
-            let item = PartItem::new(format!("round {number}"));
-            match number.cmp(&round) {
-                Ordering::Less => item.lost(true),
-                Ordering::Equal => item.color(3).symbol(PartSymbol::Flag),
-                Ordering::Greater => item.style(PartStyle::Faint).pending(true),
-            }
-        });
-        parts.cells("coordinator of", turn);
-
         let origin = if self.ts == 0 { "own input".to_owned() } else { format!("from round {}", self.ts) };
         let estimate = PartItem::new(self.x).under(origin).color(value_color(self.x));
-        parts.cells("", self.decided.is_none().then_some(estimate));
+        let decision = self.decided.map(|value| PartItem::new(value).under("decision").color(value_color(value)));
+        parts.cells("", [decision.unwrap_or(estimate)]);
         if coordinator == env.me && self.decided.is_none() {
             parts.column("", "Quorum");
         }

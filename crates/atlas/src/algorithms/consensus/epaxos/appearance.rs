@@ -25,7 +25,7 @@ impl Appearance for EPaxos {
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
         parts.place(0);
         let fill = match self.leading.last() {
-            None => PartItem::new("replica"),
+            None => PartItem::new(""),
             Some(attempt) if attempt.ballot.round > 0 => PartItem::new("recovering").symbol(PartSymbol::Question),
             Some(Attempt { phase: Phase::Accept, .. }) => PartItem::new("slow path").symbol(PartSymbol::Pause),
             Some(_) => PartItem::new("tries fast path").symbol(PartSymbol::Play),
@@ -37,9 +37,12 @@ impl Appearance for EPaxos {
         let item = |instance: Instance| {
             let Some(Vote { proposal, .. }) = self.vote(instance) else { return PartItem::new(instance) };
             let note = match proposal.deps.iter().as_slice() {
-                [] => format!("{instance}"),
-                [other] => format!("{instance} → {other}"),
-                several => format!("{instance} needs {}", several.len()),
+                [] => "no conflict".to_owned(),
+                [other] => match self.vote(*other) {
+                    Some(vote) => format!("after {}", vote.proposal.command),
+                    None => format!("after {other}"),
+                },
+                several => format!("after {} others", several.len()),
             };
             PartItem::new(proposal.command).under(note).color_of(instance.leader)
         };
@@ -49,7 +52,7 @@ impl Appearance for EPaxos {
             let instance = self.executed.get(index).or_else(|| waiting.get(index - done));
             instance.map_or(PartItem::new(""), |instance| item(*instance)).pending(index >= done)
         });
-        parts.column("", "Replies");
+        if self.leading.is_empty() { parts.keep_room() } else { parts.column("replies", "Replies") }
     }
 
     fn state_row(&self, env: &LocalEnv, options: &Self::Options) -> StateRow {

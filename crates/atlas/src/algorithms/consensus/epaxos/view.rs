@@ -14,6 +14,7 @@ pub(super) const EXECUTING: &str = "Execute";
 pub(super) const RECOVERY: &str = "Recovery";
 
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
+    .plain_role("replica")
     .picture("Dependencies")
     .settings(include_str!("settings.tsv"))
     .layout(NetworkLayout::Rows, &[""])

@@ -6,7 +6,7 @@ use super::worker::WorkerState;
 use super::*;
 use crate::algorithms::parts::of_token;
 use crate::model::process_parts::MAX_CELLS;
-use crate::sim::{Claim, PartItem, PartStyle, PartSymbol, ProcessParts};
+use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 pub(super) fn supervisor(parts: &mut ProcessParts, supervisor: &Supervisor) {
     parts.log("tasks", supervisor.tasks.len(), |index| {
@@ -14,26 +14,12 @@ pub(super) fn supervisor(parts: &mut ProcessParts, supervisor: &Supervisor) {
         let name = format!("task {id}");
         match supervisor.tasks.get(&id).map(|task| (task.state, task.token)) {
             Some((TaskState::Leased(worker), token)) => {
-                of_token(name, token).under(format!("at {worker}")).pending(true)
+                of_token(name, token).under(format!("leased to {worker}")).pending(true)
             }
             Some((TaskState::Done(worker, token), _)) => of_token(name, token).under(format!("done by {worker}")),
             _ => PartItem::new(name).under("queued").style(PartStyle::Waiting).pending(true),
         }
     });
-
-    // The leases of the oldest unfinished task, or else of the last one. They appear once it has been reassigned.
-    let id = supervisor.first_unfinished_task().unwrap_or(supervisor.tasks.len() as TaskId);
-    let count = supervisor.tasks.get(&id).map(|task| task.token).filter(|count| *count > 1).unwrap_or(0);
-    parts.log("attempts", count as usize, |index| {
-        let token = index as u32 + 1;
-        of_token(format!("token {token}"), token).under(format!("task {id}")).lost(token < count)
-    });
-
-    for task in supervisor.leased.iter().filter_map(|id| supervisor.tasks.get(id)) {
-        if let TaskState::Leased(worker) = task.state {
-            parts.belief(worker, of_token("lease", task.token).symbol(PartSymbol::Lock), Claim::Unjudged);
-        }
-    }
 }
 
 /// The cell says how far the worker has come, because it stays after a crash.
@@ -44,25 +30,24 @@ pub(super) fn worker(parts: &mut ProcessParts, worker: &Worker) {
         WorkerState::Storing(lease) => ("output sent", PartSymbol::Mail, lease),
         WorkerState::Reporting(lease) => ("reporting", PartSymbol::Check, lease),
     };
-    parts.fill(of_token(format!("token {}", lease.token), lease.token).symbol(symbol));
+    parts.fill(of_token(format!("worker with token {}", lease.token), lease.token).symbol(symbol));
     parts.cells("", [of_token(format!("task {}", lease.task), lease.token).under(progress)]);
 }
 
 pub(super) fn storage(parts: &mut ProcessParts, storage: &Storage) {
     let count = storage.outputs.len();
     let newest: Vec<(&TaskId, &Output)> = storage.outputs.iter().rev().take(MAX_CELLS).collect();
-    parts.log("outputs", count, |index| match newest.get(count - 1 - index) {
+    parts.log("stored and paid for", count, |index| match newest.get(count - 1 - index) {
         Some((id, output)) => of_token(format!("task {id}"), output.token).under(format!("from {}", output.by)),
         None => PartItem::new(""),
     });
 }
 
-/// Counts the tasks that have been paid for, and marks a stale lease, a stale output, and a double payment.
+/// Marks a stale lease, a stale output, and a double payment.
 pub(super) fn observed(all: &GlobalState<'_, WorkQueue>, process: ProcessId, parts: &mut ProcessParts) {
     let ghost = all.ghost();
     let fault = match (all.process(process), all.process(SUPERVISOR)) {
         (Some(WorkQueue::Storage(_)), _) => {
-            parts.gauge("paid for", PartItem::new(ghost.paid.len()), (ghost.paid.len() as i64, 0), None);
             ghost.paid_twice.map(|_| "paid twice").or(ghost.stale_output.map(|_| "took stale output"))
         }
         (Some(WorkQueue::Worker(worker)), Some(WorkQueue::Supervisor(supervisor))) => match worker.state {

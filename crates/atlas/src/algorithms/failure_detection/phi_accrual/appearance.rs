@@ -80,7 +80,9 @@ impl Appearance for PhiAccrual {
         let level = |(peer, watched): (&ProcessId, &Watched)| {
             (watched.phi(watched.last_arrival.map(|arrival| env.clock.since(arrival)), options), *peer)
         };
-        if let Some((phi, peer)) = self.others.iter().map(level).max() {
+        let heard = self.others.iter().filter(|(_, watched)| watched.last_arrival.is_some());
+        let highest = self.others.iter().map(level).max().filter(|(phi, _)| *phi > 0);
+        if let Some((phi, peer)) = highest.or_else(|| heard.map(level).max()) {
             let threshold = i64::from(options.threshold);
             let number = match phi {
                 0 => PartItem::new(format!("φ < 1 for {peer}")),
@@ -90,14 +92,9 @@ impl Appearance for PhiAccrual {
                 _ => PartItem::new(format!("φ = {phi} for {peer}")).style(PartStyle::Active),
             };
             parts.gauge("", number, (phi.into(), threshold), Some(threshold));
+        } else {
+            parts.keep_room();
         }
-
-        let usual_gap = |(peer, watched): (&ProcessId, &Watched)| {
-            let mean = watched.window.mean()? / MILLISECOND;
-            let deviation = watched.window.variance().isqrt().max(options.deviation) / MILLISECOND;
-            Some(PartItem::new(format!("{mean} ± {deviation}")).under(peer))
-        };
-        parts.cells("gap (ms)", self.others.iter().filter_map(usual_gap));
         suspicions(parts, self.suspected(options));
     }
 

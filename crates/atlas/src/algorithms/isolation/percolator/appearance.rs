@@ -13,7 +13,7 @@ impl Appearance for Percolator {
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
         parts.place(u32::from(matches!(self, Self::Account(_))));
         match self {
-            Self::Oracle(last) => parts.gauge("", PartItem::new(format!("time {last}")), ((*last).into(), 0), None),
+            Self::Oracle(last) => parts.fill(PartItem::new(format!("oracle, at time {last}"))),
             Self::Account(account) => super::parts::account(parts, account, env.me),
             Self::Client(client) => super::parts::client(parts, client),
         }

@@ -5,7 +5,7 @@ use crate::algorithms::mutual_exclusion::parts::{fill_with_token, flag_shared_lo
 use crate::algorithms::mutual_exclusion::words::{
     AWAITING_TOKEN, CRITICAL_SECTION, KEEPING_TOKEN, PASSING_TOKEN, REQUESTING, token_row,
 };
-use crate::sim::{Claim, PartItem, PartStyle, ProcessParts};
+use crate::sim::{Claim, PartItem, ProcessParts};
 
 impl Appearance for Raymond {
     const TAKEAWAY: &'static str = "Each node only needs to know which neighbor is closer to the token.";
@@ -38,7 +38,7 @@ impl Appearance for Raymond {
     fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
         fill_with_token(parts, self.state, self.has_token());
         if !self.has_token() {
-            let pointer = if self.asked { waiter("asked") } else { PartItem::new("").style(PartStyle::Active) };
+            let pointer = if self.asked { waiter("asked") } else { PartItem::new("").color(0) };
             parts.belief(self.holder, pointer, Claim::Unjudged);
         }
         parts.cells("queue", self.queue.iter().map(waiter));

@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::sim::{Claim, PartItem, PartStyle, PartSymbol, ProcessParts, StatePicture};
+use crate::sim::{Claim, PartItem, PartSymbol, ProcessParts, StatePicture};
 
 impl Appearance for Chord {
     const TAKEAWAY: &'static str = "Finger tables let any node find the owner of a key in O(log N) hops.";
@@ -67,18 +67,6 @@ impl Appearance for Chord {
             (None, None) => PartItem::new(""),
         };
         parts.fill(fill.color(u32::from(env.me.0) % 4));
-
-        // The table beside the ring moves on to other nodes, so the longest arrow says whose fingers these are.
-        let fingers: Set<ProcessId> =
-            self.fingers.iter().flatten().filter(|_| self.lookup_key.is_some()).copied().collect();
-        let farthest = fingers
-            .iter()
-            .filter(|finger| **finger != env.me)
-            .max_by_key(|finger| options.ring.distance(env.me, **finger));
-        for finger in fingers.iter().filter(|finger| **finger != env.me) {
-            let tag = if Some(finger) == farthest { format!("{}’s fingers", env.me) } else { String::new() };
-            parts.belief(*finger, PartItem::new(tag).style(PartStyle::Faint), Claim::Unjudged);
-        }
 
         // The ring itself shows the first successors, so only a changed one gets an arrow.
         let founders = ProcessId::all(options.members.min(env.process_count)).filter(|other| *other != env.me);

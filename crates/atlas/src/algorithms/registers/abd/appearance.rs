@@ -8,6 +8,7 @@ impl Appearance for Abd {
     const TAKEAWAY: &'static str = "Any two majorities overlap, so a read always finds the last completed write.";
     const NEXT: &'static str = "dynamo-quorum";
     const VIEW: ViewSpec = ViewSpec::new()
+        .plain_role("replica")
         .settings(include_str!("settings.tsv"))
         .layout(NetworkLayout::Rows, &[""])
         .playground(PlaygroundSpec::new().requests(&["write", "read"]))
@@ -55,7 +56,7 @@ impl Appearance for Abd {
         parts.place(0);
         let TaggedValue { tag, value } = self.stable.pair;
         let fill = match &self.operation {
-            None => PartItem::new("replica"),
+            None => PartItem::new(""),
             Some(Operation { request: Request::Write(value), .. }) => {
                 PartItem::new(format!("writing {value}")).symbol(PartSymbol::Flag)
             }

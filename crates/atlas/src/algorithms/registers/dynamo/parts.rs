@@ -28,7 +28,7 @@ pub(super) fn declare(node: &Dynamo, parts: &mut ProcessParts, env: &LocalEnv, o
     });
 
     if node.is_replica {
-        parts.cells("", store.iter().map(|version| version_item(version).under(version.dot)));
+        parts.cells("versions", store.iter().map(|version| version_item(version).under(version.dot)));
         parts.column("", "answered");
     } else if hints.is_empty() {
         parts.cells("last read", node.last_read.iter().flat_map(Siblings::iter).map(version_item));

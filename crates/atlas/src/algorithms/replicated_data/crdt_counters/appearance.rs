@@ -10,6 +10,7 @@ impl Appearance for CrdtCounters {
     const TAKEAWAY: &'static str = "If updates only grow the state and merging is commutative, associative, and idempotent, the replicas converge.";
     const NEXT: &'static str = "crdt-or-set";
     const VIEW: ViewSpec = ViewSpec::new()
+        .plain_role("replica")
         .settings(include_str!("settings.tsv"))
         .layout(NetworkLayout::Rows, &[""])
         .playground(PlaygroundSpec::new().requests(&["increment", "increment", "decrement"]))
@@ -44,7 +45,7 @@ impl Appearance for CrdtCounters {
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
         parts.place(0);
         let crdt = &self.state.crdt;
-        parts.fill(PartItem::new("replica").color_of(env.me));
+        parts.fill(PartItem::new("").color_of(env.me));
         let value = crdt.value();
         parts.gauge(
             "",

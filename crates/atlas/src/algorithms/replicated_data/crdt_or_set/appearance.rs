@@ -9,6 +9,7 @@ impl Appearance for CrdtOrSet {
         "In an OR-Set, a remove affects only the adds it has observed, so a concurrent add wins.";
     const NEXT: &'static str = "crdt-rga";
     const VIEW: ViewSpec = ViewSpec::new()
+        .plain_role("replica")
         .settings(include_str!("settings.tsv"))
         .layout(NetworkLayout::Rows, &[""])
         .playground(
@@ -45,7 +46,7 @@ impl Appearance for CrdtOrSet {
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
         let OrSet { present, removed, naming } = &self.state.crdt;
         parts.place(0);
-        parts.fill(PartItem::new(if present.is_empty() { "empty set" } else { "replica" }).color_of(env.me));
+        parts.fill(PartItem::new(if present.is_empty() { "empty set" } else { "" }).color_of(env.me));
 
         let item = |pair: &Tagged| {
             PartItem::new(naming.name(pair.element)).under(words::tag_name(pair.tag)).color_of(pair.tag.0)

@@ -73,7 +73,7 @@ impl Appearance for Craq {
         });
 
         if env.me != options.tail() {
-            parts.belief(ProcessId(env.me.0 + 1), PartItem::new("successor"), Claim::Unjudged);
+            parts.belief(ProcessId(env.me.0 + 1), PartItem::new("").style(PartStyle::Faint), Claim::Unjudged);
         }
         let version = |index: usize| {
             let version = &server.versions[index];
