@@ -117,6 +117,11 @@ fn causes(input: &SceneInput<'_>, outline: &Outline, palette: &Palette<'_>, is_e
     causes.extend(hops[..count].iter().map(|(serial, _)| *serial));
 
     // A process counts from the last time that it had something to say.
+    let columns = input.recording.algorithm().view_spec().columns;
+    let counts = outline.samples.parts.has_tally || columns.iter().any(|column| !column.counted_kinds.is_empty());
+    if !counts && !palette.is_reply(&own) {
+        return causes;
+    }
     let mut senders = vec![own.id.from];
     for event in (input.event.saturating_sub(MAX_EVENTS_READ)..input.event).rev() {
         let Some(row) = input.recording.row(event).filter(|row| row.at_process() == Some(actor)) else { continue };

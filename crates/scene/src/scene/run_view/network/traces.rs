@@ -323,11 +323,11 @@ impl Network<'_> {
         }
     }
 
-    /// A free place of this size on a path.
-    fn place_on_trace(&self, trace: &Trace, size: Point) -> Option<Rect> {
+    /// A free place of this size on a path, at the first of these shares of its length that has one.
+    fn place_on_trace(&self, trace: &Trace, size: Point, shares: [f32; 3]) -> Option<Rect> {
         let area_at = |share: f32| Rect::centred(trace.way.at(share), size.x, size.y);
         let is_free = |area: &Rect| self.labels.is_free(area, 0.0) && area.distance(trace.way.to) > 12.0;
-        [0.5, 0.34, 0.66].map(area_at).into_iter().find(is_free)
+        shares.map(area_at).into_iter().find(is_free)
     }
 
     /// Returns whether the label found room. At a key step, it goes beside its path if it would cover too much there.
@@ -342,7 +342,7 @@ impl Network<'_> {
         if is_lit && (is_short || covers_neighbor) && self.labels.draw(list, &label, beside) {
             return true;
         }
-        let Some(area) = self.place_on_trace(trace, pt(label.width() + 6.0, label.height())) else {
+        let Some(area) = self.place_on_trace(trace, pt(label.width() + 6.0, label.height()), [0.5, 0.34, 0.66]) else {
             return is_lit && self.labels.draw(list, &label, Beside { may_cross: true, ..beside });
         };
         list.faded(0.9, |list| list.rect(area, 5.0, Some(Fill::Solid(Tone::Canvas)), None));
@@ -354,7 +354,8 @@ impl Network<'_> {
     /// Gives a path the number that its step has on the track.
     fn number_trace(&mut self, list: &mut DisplayList, trace: &Trace, number: usize) {
         let radius = 0.85 * self.sizes.label().size;
-        let Some(area) = self.place_on_trace(trace, pt(2.0, 2.0) * radius) else { return };
+        // Paths tend to cross in their middles.
+        let Some(area) = self.place_on_trace(trace, pt(2.0, 2.0) * radius, [0.34, 0.66, 0.5]) else { return };
         list.circle(area.centre(), radius, Some(Fill::Solid(Tone::Canvas)), Some(Stroke::new(Tone::Ink2, 1.1)));
         self.explain(Symbol::Line(Stroke::new(Tone::Ink2, 1.25), "message of an earlier key step"));
         let label = TextBlock::line([Span::new(number.to_string(), self.sizes.heading(), Tone::Ink1)]);

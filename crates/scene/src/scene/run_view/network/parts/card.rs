@@ -15,7 +15,7 @@ use crate::scene::run_view::network::Network;
 use crate::scene::run_view::rich_text::{Span, TextBlock};
 use crate::scene::run_view::sizes::Sizes;
 use crate::scene::run_view::table::model::StateTable;
-use crate::sim::PartItem;
+use crate::sim::{PartItem, PartSymbol};
 
 /// The height of one row of cells, and the gap between two parts, on a laptop.
 pub(super) const ROW_HEIGHT: f32 = 26.0;
@@ -112,6 +112,10 @@ impl Network<'_> {
                 }
             }
         }
+        let mut rows = ProcessId::all(self.input.process_count()).filter_map(|process| cast.row(process));
+        if rows.any(|row| row.column.is_some() && row.items.iter().any(|item| item.symbol == Some(PartSymbol::Check))) {
+            self.symbols.insert(0, Symbol::Fill(PartItem::new("committed").symbol(PartSymbol::Check)));
+        }
         if let Some(failure) = cast.failure() {
             self.symbols.insert(0, Symbol::Note(failure.to_owned()));
         }
@@ -175,6 +179,12 @@ impl Network<'_> {
         let least = |zoom: f32| (ROW_HEIGHT * zoom + GAP + if is_inline { 0.0 } else { 16.0 }) * scale;
         let has_heading = parts.is_empty() || heading.height() + least(zoom) <= area.h + GAP * scale;
         let mut sketches: Vec<DisplayList> = has_heading.then(|| sketch_of(&heading)).into_iter().collect();
+        // Under a disc, the parts keep their place when its heading comes or goes.
+        if let Some(blank) =
+            sketches.first_mut().filter(|it| it.height == 0.0 && slot.side.y > 0.0 && !parts.is_empty())
+        {
+            blank.height = TextBlock::line([Span::new("A", self.sizes.body(), Tone::Ink0)]).height();
+        }
         let is_down = self.input.world.host(process).is_some_and(|host| host.state.is_none());
         let mut left = area.h - sketches.first().map_or(0.0, |heading| heading.height + 2.0);
         for (index, part) in parts.iter().enumerate() {

@@ -21,6 +21,8 @@ const MAX_ROWS: usize = 9;
 pub(crate) struct PartSamples {
     /// Whether colors stand for values, terms, or authors. Messages then do without them.
     pub has_colors: bool,
+    /// Whether some process counts messages.
+    pub has_tally: bool,
     /// The cells that several processes have, if they are better drawn as rows.
     pub shared: Option<SharedCells>,
     cells: Vec<SharedCells>,
@@ -61,6 +63,7 @@ impl PartSamples {
         let Some(data) = parts_in_world(world, process) else { return };
         let mut items = data.fill.iter().chain(data.parts.iter().flat_map(|part| &part.items));
         self.has_colors |= items.any(|item| item.color.is_some());
+        self.has_tally |= data.parts.iter().any(|part| matches!(part.form, PartForm::Tally { .. }));
 
         for part in data.parts.iter().filter(|part| decides_size && part.form == PartForm::Cells) {
             let index = self.cells.iter().position(|known| known.matches(part)).unwrap_or(self.cells.len());
