@@ -1,5 +1,7 @@
 //! The pictures of the first stories, at their key steps.
 
+mod still_frames;
+
 use orrery_atlas::catalog;
 use orrery_player::player::Player;
 use orrery_player::player::message::{Drawer, PinMessage, PlayMessage, PlaybackMessage, SelectionMessage};
@@ -194,8 +196,11 @@ fn a_tally_that_a_key_step_resets_is_drawn_full() {
     let mut player = first_story("ben-or");
     go_to(&mut player, 30);
     assert_eq!(count(&texts(&player), "proposals", false), 0);
+    let zeros = |player: &Player| count(&texts(player), "0", false) + count(&texts(player), "0", true);
+    let at_key_step = zeros(&player);
     player.handle(SelectionMessage::Select(Selection::Process(ProcessId(3))));
     assert_eq!(count(&texts(&player), "proposals", false), 2, "C and D have moved on");
+    assert_eq!(at_key_step, zeros(&player) + 2, "three reports instead of one proposal");
 }
 
 #[test]

@@ -12,6 +12,7 @@ mod pane;
 mod panels;
 mod plotted;
 mod queue;
+mod rehearsed;
 mod setting;
 mod style;
 mod sweep;

@@ -254,11 +254,11 @@ impl Frame<'_> {
     }
 }
 
-fn shade_faults(list: &mut DisplayList, frame: &Frame<'_>, area: &Rect, mut labels: Option<&mut Labels>) {
+fn shade_faults(list: &mut DisplayList, frame: &Frame<'_>, area: &Rect, labels: Option<&mut Labels>) {
     let (faults, above) = (&frame.charts.faults, if labels.is_some() { HEADROOM - 2.0 } else { 4.0 });
     let whole = Rect::new(area.x, area.y - above, area.w, area.h + above);
     let has_lanes = frame.charts.panels.iter().any(|panel| !panel.lanes.is_empty());
-    for (index, (fault, name)) in faults.iter().enumerate() {
+    for (index, (fault, _)) in faults.iter().enumerate() {
         let band = frame.during(fault, &whole);
         if index > 0 && faults.len() > MAX_SHADED_FAULTS {
             if !has_lanes {
@@ -273,7 +273,12 @@ fn shade_faults(list: &mut DisplayList, frame: &Frame<'_>, area: &Rect, mut labe
                 list.line(pt(x, band.y), pt(x, band.bottom()), Stroke::new(Tone::Hue(Hue::Amber), 1.0));
             }
         });
-        let Some(labels) = labels.as_deref_mut() else { continue };
+    }
+
+    // The names come last, so that no later band covers one.
+    let Some(labels) = labels else { return };
+    for (fault, name) in faults.iter().take(if faults.len() > MAX_SHADED_FAULTS { 1 } else { faults.len() }) {
+        let band = frame.during(fault, &whole);
         let length = fault.until.map_or(String::new(), |until| duration_text(until.0 - fault.from.0) + " ");
         let of = if name.is_empty() { String::new() } else { format!("{name}: ") };
         let text = format!("{of}{length}{}", fault.outage.word());
@@ -321,7 +326,7 @@ fn draw_plot(list: &mut DisplayList, frame: &Frame<'_>, panel: &Panel, area: &Re
     let x = frame.scale.x(now);
     for curve in &panel.curves {
         let Some(value) = frame.value(curve, now) else { continue };
-        let y = range.y(value, area);
+        let y = range.y(value, area).max(area.y);
         if curve.form != Form::Dots {
             let fill = Some(Fill::Solid(Tone::Hue(curve.color)));
             list.circle(pt(x, y), 4.0, fill, Some(Stroke::new(Tone::Canvas, 1.5)));

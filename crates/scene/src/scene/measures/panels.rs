@@ -55,6 +55,10 @@ pub struct TimeCharts {
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Panel {
+    /// The index of its first measure, and whether it has lanes for that. No other panel has the same.
+    pub measure: (usize, bool),
+    /// The index of the gauge whose total it shows.
+    pub gauge: Option<usize>,
     pub title: String,
     pub is_duration: bool,
     pub range: ValueRange,
@@ -329,7 +333,7 @@ fn panel(run: &Measurements, subject: &Subject, runs: &[&Measurements], end: Tim
                 count if series.measure.is_duration => format!(", maximum across {count} processes"),
                 count => format!(", total across {count} processes"),
             };
-            Panel { curves: vec![level(series, buckets(LEVEL_POINTS))], ..titled(series, &suffix) }
+            Panel { gauge: Some(index), curves: vec![level(series, buckets(LEVEL_POINTS))], ..titled(series, &suffix) }
         }
         Subject::Levels(index) => {
             let series = &run.series[index];
@@ -346,6 +350,7 @@ fn panel(run: &Measurements, subject: &Subject, runs: &[&Measurements], end: Tim
             }
         }
     };
+    panel.measure = (subject.first_measure(), matches!(subject, Subject::Ticks(_) | Subject::Levels(_)));
     let curves = panel.curves.iter().chain(panel.lanes.iter().map(|lane| &lane.curve));
     let range = curves.map(Curve::range).fold(ValueRange::default(), ValueRange::joined);
     panel.range = panel.references.iter().map(|(_, amount)| *amount).fold(range, ValueRange::including);

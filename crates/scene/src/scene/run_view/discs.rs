@@ -155,13 +155,15 @@ fn draw_name_and_role(
         _ => Tone::Ink0,
     };
     let note = if is_stale { "stale" } else { &row.role_note };
-    let (role, name) = (geometry.role_text(&row.role, note, tone), input.names().of(row.process).to_string());
+    let role_name = if row.is_role_silent && !is_stale { "" } else { &row.role };
+    let role = geometry.role_text(role_name, note, tone);
+    let name = input.names().of(row.process).to_string();
     match (geometry.is_vertical(), geometry.name_width) {
         (true, _) if name.chars().count() > 3 => {
             let (font, name) =
                 fit_name(input.measure, &name, sizes.small().weight(FontWeight::Id), geometry.pitch - 4.0);
             // The name takes one of the two lines, so there is no room for a note under the role.
-            let role = geometry.role_text(&row.role, "", tone);
+            let role = geometry.role_text(role_name, "", tone);
             let block = TextBlock::line([Span::new(name, font, Tone::Ink0)]).above(role).cut_to((geometry.pitch, 31.0));
             block.draw(list, pt(across, geometry.now + geometry.disc_radius() + 2.0), Anchor::Middle);
         }

@@ -6,6 +6,7 @@ use crate::sim::directive::Directive;
 use crate::sim::play::{default_interval_ms, main_offer};
 
 use super::rows::Reading;
+use super::state::story::StoryPictures;
 use super::table::blocks::RoleSamples;
 use super::table::samples::Samples;
 use super::time_axis::pages::hops_before;
@@ -15,7 +16,7 @@ use crate::trace::Recording;
 
 /// A trial has this many events as planned, and as many again with automatic requests.
 const TRIAL_EVENTS: u32 = 100;
-/// It follows an experiment for at most this many events.
+/// It follows an experiment to its ending if that has at most this many events.
 const MAX_EXPERIMENT_EVENTS: u32 = 400;
 /// The page waits for a trial, so it ends early once it has used this much fuel or sent this many messages.
 const MAX_FUEL: u64 = 2_000_000;
@@ -26,6 +27,15 @@ const MAX_MESSAGES: u32 = 20_000;
 pub struct Rehearsal {
     pub plan: Rc<Plan>,
     pub ends_at: u32,
+    /// Its start and its key steps.
+    pub moments: Vec<u32>,
+}
+
+impl Rehearsal {
+    /// Whether a run with this plan differs from the experiment in nothing but its script.
+    pub fn has_settings_of(&self, plan: &Plan) -> bool {
+        *self.plan == Plan { script: self.plan.script.clone(), ..plan.clone() }
+    }
 }
 
 /// The trial that a live run asks for.
@@ -48,9 +58,7 @@ impl Trial {
 /// Fills and fixes the samples. Returns the length of the experiment in hops, if the trial has reached its ending.
 fn run(recording: &Recording, experiment: Option<&Rehearsal>, samples: &mut Samples) -> Option<f32> {
     let algorithm = recording.algorithm();
-    let has_same_settings =
-        |it: &&Rehearsal| *it.plan == Plan { script: it.plan.script.clone(), ..(**recording.plan()).clone() };
-    let experiment = experiment.filter(has_same_settings);
+    let experiment = experiment.filter(|it| it.has_settings_of(recording.plan()));
     let plan = experiment.map_or(recording.plan(), |it| &it.plan);
     let mut trial = Recording::new(algorithm.clone(), plan.clone(), Vec::new());
     samples.add_main_columns(algorithm.view_spec().columns);
@@ -60,7 +68,7 @@ fn run(recording: &Recording, experiment: Option<&Rehearsal>, samples: &mut Samp
         samples.parts.add(trial.head(), process, true);
     }
     let first_fuel = algorithm.fuel_used();
-    let events = experiment.map_or(TRIAL_EVENTS, |it| it.ends_at.min(MAX_EXPERIMENT_EVENTS));
+    let events = experiment.map(|it| it.ends_at).filter(|end| *end <= MAX_EXPERIMENT_EVENTS).unwrap_or(TRIAL_EVENTS);
     play(&mut trial, (events, first_fuel), samples, true);
 
     // Some columns stay empty until the user makes a request.
@@ -70,11 +78,16 @@ fn run(recording: &Recording, experiment: Option<&Rehearsal>, samples: &mut Samp
             play(&mut busy, (TRIAL_EVENTS, first_fuel), samples, experiment.is_none());
         }
     }
-    samples.fix();
+    let story = experiment.filter(|it| it.ends_at == trial.last());
+    samples.fix(story.is_some());
     samples.parts.fix(&trial);
 
-    let has_ended = experiment.is_some_and(|it| it.ends_at == trial.last());
-    has_ended.then(|| (1..=trial.last()).map(|event| hops_before(&trial, event)).sum())
+    let story = story?;
+    let hops = (1..=trial.last()).map(|event| hops_before(&trial, event)).sum();
+    if algorithm.picture_title().is_some() {
+        samples.story_pictures = Some(Rc::new(StoryPictures::new(trial, story.moments.clone())));
+    }
+    Some(hops)
 }
 
 fn play(trial: &mut Recording, (events, first_fuel): (u32, u64), samples: &mut Samples, decides_size: bool) {

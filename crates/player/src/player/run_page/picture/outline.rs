@@ -47,8 +47,15 @@ pub fn column_choice(shown: &Shown) -> ColumnChoice {
 
 /// The trial that lays out the shown run, if it's live.
 fn trial(shown: &Shown) -> Option<Trial> {
-    let experiment = experiment::current(shown).map(|it| Rehearsal { plan: it.plan.clone(), ends_at: it.ends_at });
-    (shown.is_live() && shown.lens.viewpoint().is_none()).then(|| Trial::new(experiment))
+    (shown.is_live() && shown.lens.viewpoint().is_none()).then(|| Trial::new(rehearsal(shown)))
+}
+
+/// The experiment that the shown run began as.
+pub(super) fn rehearsal(shown: &Shown) -> Option<Rehearsal> {
+    let experiment = experiment::current(shown)?;
+    let key_steps = experiment.story.steps.iter().map(|step| step.event);
+    let moments = [experiment.starts_at].into_iter().chain(key_steps).collect();
+    Some(Rehearsal { plan: experiment.plan.clone(), ends_at: experiment.ends_at, moments })
 }
 
 /// The last event for which the picture of a watched run leaves room.

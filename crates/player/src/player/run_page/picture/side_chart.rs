@@ -6,6 +6,7 @@ use crate::scene::run_view::RunPicture;
 use crate::scene::run_view::options::{RunOptions, Screen};
 
 use super::measures::{LiveMeasures, RunToMeasure};
+use super::outline::rehearsal;
 use crate::model::Time;
 use crate::player::run_page::playground::clock::is_ticking;
 use crate::player::shown::Shown;
@@ -39,6 +40,7 @@ fn read_chart<T>(shown: &Shown, is_exported: bool, read: impl FnOnce(&TimeCharts
     let mut cache = shown.caches.side_chart.borrow_mut();
     let measures = cache.get_or_insert_with(|| Box::new(LiveMeasures::new(RunToMeasure::of(shown))));
     measures.follow(RunToMeasure::of(shown));
+    measures.leave_room_for(rehearsal(shown).filter(|story| story.has_settings_of(shown.recording().plan())));
     if !measures.measure(if is_exported { u32::MAX } else { EVENTS_PER_FRAME }) {
         shown.caches.is_chart_behind.set(true);
         return None;

@@ -74,7 +74,7 @@ pub(super) fn draw(
     let side = side_margin(geometry);
     let inner = Rect { x: area.x + side, w: area.w - 2.0 * side, ..area.inflate(-NARROW_MARGIN) };
     match (options.pane, &outline.samples.parts.shared) {
-        (Some(Pane::State), _) => return draw_centered(list, input, options, inner),
+        (Some(Pane::State), _) => return draw_centered(list, input, outline, options, inner),
         (Some(Pane::Cells), Some(shared)) => {
             // The rows are level with the network, and with those of a recalled step.
             let rows =

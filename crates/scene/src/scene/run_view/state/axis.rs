@@ -16,6 +16,8 @@ pub(crate) struct Axis {
     first: i64,
     /// The value at the start, which is `first` unless the axis starts between two ticks.
     low: i64,
+    /// The value at the end, which is the last tick unless the axis ends between two.
+    high: i64,
     step: i64,
     steps: i64,
     pub start: f32,
@@ -30,7 +32,8 @@ impl Axis {
         let parts = ((end - start).abs() / pitch).clamp(1.0, 10.0) as u64;
         let step = round_step(high.abs_diff(low).div_ceil(parts).max(1)).cast_signed();
         let first = low.div_euclid(step) * step;
-        Axis { first, low: first, step, steps: ((high - first + step - 1) / step).max(1), start, end }
+        let steps = ((high - first + step - 1) / step).max(1);
+        Axis { first, low: first, high: first + steps * step, step, steps, start, end }
     }
 
     /// Starts the axis right at the least value, unless it starts at zero.
@@ -39,14 +42,22 @@ impl Axis {
         Axis { low: least.map_or(self.low, |least| MAX_VALUE.min(*least)), ..self }
     }
 
+    /// Ends the axis right at the greatest value, as long as that leaves two ticks.
+    pub(super) fn without_tail(self, values: &[i64]) -> Axis {
+        let second = self.ticks().nth(1).unwrap_or(self.high);
+        Axis { high: values.iter().max().map_or(self.high, |most| second.max(*most).min(self.high)), ..self }
+    }
+
     pub(super) fn position(&self, value: i64) -> f32 {
-        let length = self.first + self.steps * self.step - self.low;
+        let length = self.high - self.low;
         let share = (value.clamp(-MAX_VALUE, MAX_VALUE) - self.low) as f32 / length as f32;
         self.start + share * (self.end - self.start)
     }
 
     pub(super) fn ticks(&self) -> impl Iterator<Item = i64> {
-        (0..=self.steps).map(|index| self.first + index * self.step).filter(|tick| *tick >= self.low)
+        (0..=self.steps)
+            .map(|index| self.first + index * self.step)
+            .filter(|tick| (self.low..=self.high).contains(tick))
     }
 
     /// Draws a horizontal axis with its title, and returns the bottom of both.
@@ -99,6 +110,23 @@ impl Axis {
         for ((_, part), center) in marks.zip(centers) {
             draw_label(list, &pen.small(&part.text, f32::MAX), *center);
         }
+    }
+}
+
+/// The first and the last value that a part has on the horizontal axis.
+pub(super) fn across(place: &Place) -> Option<[i64; 2]> {
+    match *place {
+        Place::Bar { from, to, .. } => Some([from, to]),
+        Place::Point { x, .. } | Place::Mark(x) => Some([x, x]),
+        _ => None,
+    }
+}
+
+/// The same for the vertical axis.
+pub(super) fn up(place: &Place) -> Option<[i64; 2]> {
+    match *place {
+        Place::Point { y, .. } | Place::Level(y) => Some([y, y]),
+        _ => None,
     }
 }
 

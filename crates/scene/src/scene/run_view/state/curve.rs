@@ -2,7 +2,8 @@
 
 use crate::model::state_picture::{PictureData, Place};
 
-use super::axis::Axis;
+use super::axis::{self, Axis};
+use super::frame::Frame;
 use super::pen::{Pen, draw_label, extent, index_in};
 use super::words::decimal;
 use crate::scene::draw::display_list::{Anchor, DisplayList, Fill, Stroke};
@@ -10,25 +11,22 @@ use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::theme::Tone;
 use crate::sim::PartStyle;
 
-pub(super) fn draw(pen: &Pen<'_>, data: &PictureData, room: Point) -> DisplayList {
-    let (mut xs, mut ys) = (Vec::new(), vec![0]);
-    for part in &pen.parts {
-        if let Place::Point { x, .. } | Place::Mark(x) = part.place {
-            xs.push(x);
-        }
-        if let Place::Point { y, .. } | Place::Level(y) = part.place {
-            ys.push(y);
-        }
-    }
+pub(super) fn draw(pen: &Pen<'_>, frame: &mut Frame, data: &PictureData, room: Point) -> DisplayList {
+    let places = || pen.parts.iter().map(|part| &part.place);
+    let xs: Vec<i64> = places().filter_map(axis::across).flatten().chain(frame.xs.iter().copied()).collect();
+    let ys: Vec<i64> = places().filter_map(axis::up).flatten().chain(frame.ys.iter().copied()).chain([0]).collect();
     let (em, width) = (pen.em, room.x.min(44.0 * pen.em));
     let title = pen.small(&data.axes[1], width);
-    let height = (room.y - title.height() - 6.5 * em).min(0.5 * width).max(6.0 * em);
+    let lowest = if frame.is_shared { 3.5 * em } else { 6.0 * em };
+    let tallest = if frame.is_shared { 0.8 * width } else { 0.5 * width };
+    let height = (room.y - title.height() - 6.5 * em).min(tallest).max(lowest);
     let mut up = Axis::covering(&ys, (height, 0.0), 1.8 * em);
     let numbers: Vec<_> = up.ticks().map(|tick| pen.small(&decimal(tick, data.y_unit), f32::MAX)).collect();
     let across = Axis::covering(&xs, (extent(&numbers).x + 0.6 * em, width - em), 3.0 * em);
     let (mut marks, header) = across.place_marks(pen, width);
     marks.iter_mut().for_each(|center| center.y += title.height());
-    up.end = title.height() + header + 0.8 * em;
+    frame.needs.header = frame.needs.header.max(header);
+    up.end = title.height() + frame.needs.header + 0.8 * em;
     up.start = up.end + height;
 
     let mut list = DisplayList::new(width, 0.0);

@@ -2,6 +2,7 @@
 
 use crate::model::state_picture::{Arrowhead, Part, Place};
 
+use super::frame::{Frame, grow};
 use super::layers;
 use super::pen::{Pen, draw_label, extent};
 use crate::scene::draw::display_list::{DisplayList, Fill, Stroke};
@@ -22,43 +23,86 @@ struct Edge<'a> {
     part: &'a Part,
 }
 
-pub(super) fn draw(pen: &Pen<'_>, arrangement: Arrangement, room: Point) -> DisplayList {
-    let list = draw_with_lines_of(pen, 7.5 * pen.em, arrangement, room);
-    if list.width <= room.x { list } else { draw_with_lines_of(pen, 4.0 * pen.em, arrangement, room) }
+/// The nodes with their names, and the edges between them.
+struct Graph<'a> {
+    nodes: Vec<(&'a str, &'a Part)>,
+    edges: Vec<Edge<'a>>,
 }
 
-fn draw_with_lines_of(pen: &Pen<'_>, line_width: f32, arrangement: Arrangement, room: Point) -> DisplayList {
-    let (mut nodes, mut texts, em) = (Vec::new(), Vec::new(), pen.em);
-    for part in &pen.parts {
-        if let Place::Node(name) = &part.place {
-            nodes.push((name, part));
-            texts.push(pen.strong(name, part.style, line_width).above(pen.small(&part.text, line_width)));
-        }
+impl<'a> Graph<'a> {
+    fn of(parts: impl Iterator<Item = &'a Part> + Clone) -> Graph<'a> {
+        let node =
+            |part: &'a Part| if let Place::Node(name) = &part.place { Some((name.as_str(), part)) } else { None };
+        let mut graph = Graph { nodes: parts.clone().filter_map(node).collect(), edges: Vec::new() };
+        let edges = parts.filter_map(|part| {
+            let Place::Edge { earlier, later, head } = &part.place else { return None };
+            Some(Edge { ends: (graph.index(earlier)?, graph.index(later)?), head: *head, part })
+        });
+        graph.edges = edges.collect();
+        graph
     }
-    let index = |name: &String| nodes.iter().position(|(known, _)| *known == name);
-    let edges = pen.parts.iter().filter_map(|part| match &part.place {
-        Place::Edge { earlier, later, head } => {
-            Some(Edge { ends: (index(earlier)?, index(later)?), head: *head, part })
-        }
-        _ => None,
-    });
-    let edges: Vec<Edge<'_>> = edges.collect();
+
+    fn index(&self, name: &str) -> Option<usize> {
+        self.nodes.iter().position(|(known, _)| *known == name)
+    }
+
+    /// The index of each node in a graph that this one can grow into. In layers, that has to have its edges too.
+    fn indexes_in(&self, other: &Graph<'_>, arrangement: Arrangement) -> Option<Vec<usize>> {
+        let indexes: Vec<usize> = self.nodes.iter().map(|(name, _)| other.index(name)).collect::<Option<_>>()?;
+        let is_kept =
+            |edge: &Edge<'_>| other.edges.iter().any(|it| it.ends == (indexes[edge.ends.0], indexes[edge.ends.1]));
+        (arrangement == Arrangement::Circle || self.edges.iter().all(is_kept)).then_some(indexes)
+    }
+}
+
+pub(super) fn draw(pen: &Pen<'_>, frame: &mut Frame, arrangement: Arrangement, room: Point) -> DisplayList {
+    frame.with_longest_lines(&[7.5, 4.0], room.x, |frame, length| {
+        draw_with_lines_of(pen, frame, length * pen.em, arrangement, room)
+    })
+}
+
+fn draw_with_lines_of(
+    pen: &Pen<'_>,
+    frame: &mut Frame,
+    line_width: f32,
+    arrangement: Arrangement,
+    room: Point,
+) -> DisplayList {
+    let em = pen.em;
+    let graph = Graph::of(pen.parts.iter().copied());
+    let Graph { nodes, edges } = &graph;
+    let text = |(name, part): &(&str, &Part)| {
+        pen.strong(name, part.style, line_width).above(pen.small(&part.text, line_width))
+    };
+    let texts: Vec<TextBlock> = nodes.iter().map(text).collect();
     let labels: Vec<TextBlock> = edges.iter().map(|edge| pen.small(&edge.part.text, line_width)).collect();
-    let size = pt(extent(&texts).x.max(1.2 * em), extent(&texts).y) + pt(0.9, 0.6) * em;
+    let text_size = grow(&mut frame.needs.text, extent(&texts));
+    let label_size = grow(&mut frame.needs.label, extent(&labels));
+    let size = pt(text_size.x.max(1.2 * em), text_size.y) + pt(0.9, 0.6) * em;
+
+    // Each node goes where it will be once the graph has grown.
+    let fullest = Graph::of(frame.fullest.iter());
+    let indexes = graph.indexes_in(&fullest, arrangement);
+    let arranged = if indexes.is_some() { &fullest } else { &graph };
     // The margin holds the highlights and the symbols at the corners.
     let outer = size + pt(0.6, 0.6) * em;
-    let centers = match arrangement {
-        Arrangement::Circle => in_circle(nodes.len(), size + pt(1.5, 1.0) * em, room - outer, em),
+    let mut centers = match arrangement {
+        Arrangement::Circle => in_circle(arranged.nodes.len(), size + pt(1.5, 1.0) * em, room - outer, em),
         _ => {
-            let ends: Vec<(usize, usize)> = edges.iter().map(|edge| edge.ends).collect();
-            let places = layers::arrange(nodes.len(), &ends);
-            in_layers(places, arrangement, [size, extent(&labels)], room - outer, em)
+            let ends: Vec<(usize, usize)> = arranged.edges.iter().map(|edge| edge.ends).collect();
+            let places = layers::arrange(arranged.nodes.len(), &ends);
+            let slack = pt(2.0, if frame.is_shared { 2.6 } else { 1.2 }) * em;
+            in_layers(places, arrangement, [size, label_size, slack], room - outer, em)
         }
     };
+    if let Some(indexes) = &indexes {
+        centers = indexes.iter().map(|index| centers[*index]).collect();
+    }
+
     let boxes: Vec<Rect> = centers.iter().map(|center| Rect::centred(*center, size.x, size.y)).collect();
     let (mut drawn, mut taken, mut corners) = (DisplayList::default(), boxes.clone(), Vec::new());
     for (edge, label) in edges.iter().zip(&labels) {
-        let route = route(&boxes, edge.ends, offset(edge, &edges) * em, em);
+        let route = route(&boxes, edge.ends, offset(edge, edges) * em, em);
         taken.push(label_area(label, &route, &taken));
         corners.extend(&route);
         draw_edge(&mut drawn, pen, edge, route);
@@ -70,18 +114,23 @@ fn draw_with_lines_of(pen: &Pen<'_>, line_width: f32, arrangement: Arrangement, 
         pen.draw_box(&mut drawn, *area, part);
         text.draw_centered(&mut drawn, area.centre());
     }
+    taken.extend(frame.needs.bounds.filter(|_| indexes.is_some()));
     corners.extend(taken.iter().flat_map(|area| [pt(area.x, area.y), pt(area.right(), area.bottom())]));
-    let bounds = Path::polyline(&corners).bounds().inflate(0.25 * em);
+    let covered = Path::polyline(&corners).bounds();
+    if indexes.is_some() {
+        frame.needs.bounds = Some(covered);
+    }
+    let bounds = covered.inflate(0.25 * em);
     let mut list = DisplayList::new(bounds.w, bounds.h);
     list.place(drawn, pt(-bounds.x, -bounds.y));
     list
 }
 
-/// Spreads the layers as far as the room allows, but at least so far that the labels fit between them.
+/// Spreads the layers as far as the room and the slack allow, but at least so far that the labels fit between them.
 fn in_layers(
     mut places: Vec<Point>,
     arrangement: Arrangement,
-    [node, label]: [Point; 2],
+    [node, label, slack]: [Point; 3],
     room: Point,
     em: f32,
 ) -> Vec<Point> {
@@ -93,7 +142,7 @@ fn in_layers(
     };
     let steps = Path::polyline(&places).bounds();
     let spread = |least: f32, extra: f32, room: f32, steps: f32| (room / steps.max(1.0)).min(least + extra).max(least);
-    let pitch = pt(spread(least.x, 2.0 * em + label.x, room.x, steps.w), spread(least.y, 1.2 * em, room.y, steps.h));
+    let pitch = pt(spread(least.x, slack.x + label.x, room.x, steps.w), spread(least.y, slack.y, room.y, steps.h));
     places.iter().map(|place| pt(place.x * pitch.x, place.y * pitch.y)).collect()
 }
 
@@ -155,7 +204,10 @@ fn label_area(label: &TextBlock, route: &[Point], taken: &[Rect]) -> Rect {
     let (from, to) = (route[route.len() / 2 - 1], route[route.len() / 2]);
     let areas =
         [0.5, 0.65, 0.35, 0.8, 0.2].map(|share| Rect::centred(from.lerp(to, share), label.width(), label.height()));
-    areas.into_iter().find(|area| !taken.iter().any(|other| other.intersects(area))).unwrap_or(areas[0])
+    // Where two edges cross in a narrow gap, one label has to step aside.
+    let aside = [-1.0, 1.0].into_iter().flat_map(|lines| areas.map(|area| area.moved(pt(0.0, lines * (area.h + 1.0)))));
+    let mut candidates = areas.into_iter().chain(aside);
+    candidates.find(|area| !taken.iter().any(|other| other.intersects(area))).unwrap_or(areas[0])
 }
 
 fn draw_edge(list: &mut DisplayList, pen: &Pen<'_>, edge: &Edge<'_>, mut route: Vec<Point>) {

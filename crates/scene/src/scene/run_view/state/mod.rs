@@ -1,11 +1,13 @@
 //! State pictures: lays out the grid, the graph, the intervals, or the curve that an algorithm has drawn.
 //!
 //! A picture gets the largest type at which it fits. If it doesn't fit at the smallest, it gives up its caption, then
-//! its legend, and then its first parts, which a remark points out.
+//! its legend, and then its first parts, which a remark points out. The pictures of a story share one size.
 
 // In reading order. (Empty lines keep rustfmt from sorting them.)
 
 mod pen;
+
+mod frame;
 
 mod grid;
 
@@ -20,6 +22,10 @@ mod intervals;
 mod curve;
 
 mod key;
+
+mod spans;
+
+pub(crate) mod story;
 
 pub mod words;
 
@@ -41,11 +47,15 @@ use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::scene_input::SceneInput;
 use crate::sim::PictureKind;
+use frame::Frame;
 use graph::Arrangement;
 use pen::Pen;
+use story::StoryPictures;
 
 /// The type sizes to try, as multiples of the screen's smallest.
 const ZOOMS: [f32; 4] = [1.5, 1.33, 1.17, 1.0];
+/// The distance between the caption, the parts, and the legend, on a laptop.
+const GAP: f32 = 10.0;
 /// The room for the names beside the table's discs, and the least width of a picture that can spare it.
 const NAME_WIDTH: f32 = 100.0;
 const MIN_WIDTH_WITH_NAMES: f32 = 640.0;
@@ -83,7 +93,7 @@ pub fn state_view(input: &SceneInput<'_>, outline: &Outline, options: &RunOption
         plot.w -= NAME_WIDTH;
         draw_names(&mut list, &table, &geometry, names);
     }
-    is_cut |= draw_centered(&mut list, input, options, plot);
+    is_cut |= draw_centered(&mut list, input, outline, options, plot);
     if options.clock.is_none() {
         let switch = phases::switch_width(input, options);
         phases::draw(&mut list, &outline.drawn_phases(input.event), &geometry, switch, false);
@@ -95,8 +105,15 @@ pub fn state_view(input: &SceneInput<'_>, outline: &Outline, options: &RunOption
 }
 
 /// Draws the state picture in the middle of this area, and returns whether some of it didn't fit.
-pub(super) fn draw_centered(list: &mut DisplayList, input: &SceneInput<'_>, options: &RunOptions, area: Rect) -> bool {
-    let Some(figure) = draw(input, options, &ZOOMS, pt(area.w, area.h)) else { return false };
+pub(super) fn draw_centered(
+    list: &mut DisplayList,
+    input: &SceneInput<'_>,
+    outline: &Outline,
+    options: &RunOptions,
+    area: Rect,
+) -> bool {
+    let story = outline.samples.story_pictures.as_deref().filter(|story| story.covers(input.event));
+    let Some(figure) = draw(input, options, story, &ZOOMS, pt(area.w, area.h)) else { return false };
     let top = area.y + (0.5 * (area.h - figure.list.height)).max(0.0);
     list.place(figure.list, pt(area.x, top.round()));
     figure.is_cut
@@ -116,25 +133,39 @@ fn draw_names(list: &mut DisplayList, table: &StateTable, geometry: &Geometry, n
 
 /// Draws the state picture alone, as tall as it needs to be. Returns `None` if the algorithm has none.
 pub fn state_figure(input: &SceneInput<'_>, width: f32) -> Option<StateFigure> {
-    draw(input, &RunOptions::default(), &ZOOMS[2..], pt(width, MAX_FIGURE_HEIGHT))
+    draw(input, &RunOptions::default(), None, &ZOOMS[2..], pt(width, MAX_FIGURE_HEIGHT))
 }
 
-fn draw(input: &SceneInput<'_>, options: &RunOptions, zooms: &[f32], room: Point) -> Option<StateFigure> {
+fn draw(
+    input: &SceneInput<'_>,
+    options: &RunOptions,
+    story: Option<&StoryPictures>,
+    zooms: &[f32],
+    room: Point,
+) -> Option<StateFigure> {
     let (sizes, actor) = (Sizes::of(options.screen), input.acting_process());
-    let data =
+    let mut data =
         state_picture(input.recording, input.event, actor, options.clock.map_or(input.world.now(), |clock| clock.now))?;
+    if let Some(story) = story {
+        story.restore_spans(&mut data, input);
+        if let Some(list) = story.draw(&data, sizes, room) {
+            return Some(StateFigure { list, is_cut: data.is_cut, data });
+        }
+    }
+
     // In a playground, the steps come too quickly to highlight each one.
     let previous = input.event.checked_sub(1).filter(|_| options.clock.is_none());
     let before = previous.and_then(|event| state_picture(input.recording, event, actor, input.world.now()));
-    let before = &before.as_ref().unwrap_or(&data).parts;
+    let before = before.as_ref().map(|before| &before.parts[..]);
+    let frame = story.map(StoryPictures::frame).unwrap_or_default();
     let mut pen =
         Pen { parts: data.parts.iter().collect(), before, em: sizes.small().size, least_em: sizes.small().size };
-    let (mut sentence, mut key, gap) = (data.caption.as_str(), key::draw(&pen, room.x), 10.0 * sizes.scale);
+    let (mut sentence, mut key, gap) = (data.caption.as_str(), key::draw(&pen, room.x), GAP * sizes.scale);
     loop {
         let is_cut = data.is_cut || pen.parts.len() < data.parts.len();
         let caption = caption(sentence, &data, is_cut, sizes, room.x - 2.0 * gap);
         let free = pt(room.x - gap, room.y - caption.height() - key.height - 3.0 * gap);
-        let body = largest(&mut pen, &data, zooms, free);
+        let body = largest(&mut pen, &data, &frame, zooms, free);
         // How much too tall the parts are, if that is all that keeps them from fitting.
         let excess = if is_cut || body.width > free.x { 0.0 } else { body.height - free.y };
         let is_worth_it = excess > 0.0 && excess <= caption.height() + key.height;
@@ -143,16 +174,29 @@ fn draw(input: &SceneInput<'_>, options: &RunOptions, zooms: &[f32], room: Point
         } else if is_worth_it && key.height > 0.0 {
             key = DisplayList::default();
         } else if fits(&body, free) || !leave_out_first(&mut pen.parts, body.width > free.x) {
-            let top = caption.height() + 1.5 * gap;
-            let bottom = top + body.height + gap;
-            let mut list = DisplayList::new(room.x, (bottom + key.height + 0.5 * gap).ceil());
-            caption.draw(&mut list, pt(0.5 * room.x, 0.5 * gap), Anchor::Middle);
-            let left = 0.5 * (room.x - body.width);
-            list.place(body, pt(left.round(), top.round()));
-            list.place(key, pt(0.0, bottom.round()));
+            let key_height = key.height;
+            let list = stack((&caption, caption.height()), body, (key, key_height), room.x, gap);
             return Some(StateFigure { list, is_cut, data });
         }
     }
+}
+
+/// Puts the caption above the parts and the legend below them. Each of the two comes with the height that it gets.
+fn stack(
+    (caption, caption_height): (&TextBlock, f32),
+    body: DisplayList,
+    (key, key_height): (DisplayList, f32),
+    width: f32,
+    gap: f32,
+) -> DisplayList {
+    let top = caption_height + 1.5 * gap;
+    let bottom = top + body.height + gap;
+    let mut list = DisplayList::new(width, (bottom + key_height + 0.5 * gap).ceil());
+    caption.draw(&mut list, pt(0.5 * width, 0.5 * gap), Anchor::Middle);
+    let left = 0.5 * (width - body.width);
+    list.place(body, pt(left.round(), top.round()));
+    list.place(key, pt(0.0, bottom.round()));
+    list
 }
 
 fn caption(sentence: &str, data: &PictureData, is_cut: bool, sizes: &Sizes, width: f32) -> TextBlock {
@@ -171,31 +215,35 @@ fn fits(body: &DisplayList, room: Point) -> bool {
 }
 
 /// The parts in the largest type at which they fit, or else in the smallest.
-fn largest(pen: &mut Pen<'_>, data: &PictureData, zooms: &[f32], room: Point) -> DisplayList {
+fn largest(pen: &mut Pen<'_>, data: &PictureData, frame: &Frame, zooms: &[f32], room: Point) -> DisplayList {
     let mut body = DisplayList::default();
     if pen.parts.is_empty() {
         return body;
     }
     for zoom in zooms {
         pen.em = (zoom * pen.least_em).round();
-        body = match data.kind {
-            PictureKind::Grid => grid::draw(pen, room),
-            PictureKind::Intervals => intervals::draw(pen, &data.axes[0], room),
-            PictureKind::Curve => curve::draw(pen, data, room),
-            PictureKind::Tree => graph::draw(pen, Arrangement::Down, room),
-            PictureKind::Flow => graph::draw(pen, Arrangement::Across, room),
-            _ => graph::draw(pen, Arrangement::Circle, room),
-        };
+        body = draw_parts(pen, data, &mut frame.clone(), false, room);
         if fits(&body, room) {
             return body;
         }
     }
-    let turned = match data.kind {
-        PictureKind::Tree => graph::draw(pen, Arrangement::Across, room),
-        PictureKind::Flow => graph::draw(pen, Arrangement::Down, room),
-        _ => return body,
-    };
+    if !matches!(data.kind, PictureKind::Tree | PictureKind::Flow) {
+        return body;
+    }
+    let turned = draw_parts(pen, data, &mut frame.clone(), true, room);
     if fits(&turned, room) { turned } else { body }
+}
+
+/// Draws the parts in the pen's type. A tree that is turned runs across, and a flow runs down.
+fn draw_parts(pen: &Pen<'_>, data: &PictureData, frame: &mut Frame, is_turned: bool, room: Point) -> DisplayList {
+    match (data.kind, is_turned) {
+        (PictureKind::Grid, _) => grid::draw(pen, frame, room),
+        (PictureKind::Intervals, _) => intervals::draw(pen, frame, &data.axes[0], room),
+        (PictureKind::Curve, _) => curve::draw(pen, frame, data, room),
+        (PictureKind::Tree, false) | (PictureKind::Flow, true) => graph::draw(pen, frame, Arrangement::Down, room),
+        (PictureKind::Tree, true) | (PictureKind::Flow, false) => graph::draw(pen, frame, Arrangement::Across, room),
+        (PictureKind::Graph, _) => graph::draw(pen, frame, Arrangement::Circle, room),
+    }
 }
 
 /// Removes the first few bars, columns, rows, or nodes, which are usually the oldest. Returns false if too few are left.

@@ -2,19 +2,20 @@
 
 use crate::model::state_picture::Part;
 
-use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, Stroke};
+use crate::scene::draw::display_list::{Dash, DisplayList, Fill, Glyph, ItemGroup, Stroke};
 use crate::scene::draw::glyph::GlyphKind;
 use crate::scene::draw::path::{Point, Rect, pt};
 use crate::scene::draw::text::{Font, FontWeight};
-use crate::scene::draw::theme::{Hue, Tone};
+use crate::scene::draw::theme::Tone;
+use crate::scene::run_view::network::parts::look::style_hue;
 use crate::scene::run_view::rich_text::{Span, TextBlock, text_width};
 use crate::sim::PartStyle;
 
 /// The parts to draw, and their size.
 pub(crate) struct Pen<'a> {
     pub parts: Vec<&'a Part>,
-    /// The parts as they were one step earlier.
-    pub before: &'a [Part],
+    /// The parts as they were one step earlier, if changes are highlighted.
+    pub before: Option<&'a [Part]>,
     /// The type size, of which all distances are multiples.
     pub em: f32,
     /// The smallest type size that the screen allows.
@@ -37,7 +38,7 @@ impl Pen<'_> {
     }
 
     pub(super) fn has_changed(&self, part: &Part) -> bool {
-        !self.before.contains(part)
+        self.before.is_some_and(|before| !before.contains(part))
     }
 
     /// Draws the box of a cell, a node, or a bar.
@@ -49,7 +50,16 @@ impl Pen<'_> {
     }
 
     pub(crate) fn draw_style(&self, list: &mut DisplayList, area: Rect, style: PartStyle) {
-        let fill = Fill::Solid(hue(style).map_or(Tone::Canvas, Tone::Tint));
+        self.draw_shape(list, area, style, false);
+    }
+
+    /// Draws a bar that is still growing, which has no right edge.
+    pub(super) fn draw_open_bar(&self, list: &mut DisplayList, area: Rect, style: PartStyle) {
+        self.draw_shape(list, area, style, true);
+    }
+
+    fn draw_shape(&self, list: &mut DisplayList, area: Rect, style: PartStyle, is_open: bool) {
+        let fill = Fill::Solid(style_hue(style).map_or(Tone::Canvas, Tone::Tint));
         let symbol = match style {
             PartStyle::Good => Some(GlyphKind::IconTick),
             PartStyle::Bad => Some(GlyphKind::IconClose),
@@ -57,7 +67,15 @@ impl Pen<'_> {
         };
         let line = self.stroke(style);
         let outline = if symbol.is_some() { Stroke::new(line.tone, 1.25) } else { line };
-        list.rect(area, (0.3 * self.em).min(0.5 * area.w), Some(fill), Some(outline));
+        let radius = (0.3 * self.em).min(0.5 * area.w);
+        if is_open {
+            let margin = outline.width;
+            let visible = Rect { w: area.w + margin, ..area.inflate(margin) };
+            let longer = Rect { w: area.w + radius + margin, ..area };
+            list.group(ItemGroup::Clip(visible), |list| list.rect(longer, radius, Some(fill), Some(outline)));
+        } else {
+            list.rect(area, radius, Some(fill), Some(outline));
+        }
         if let Some(symbol) = symbol {
             let corner = pt(area.right() - (0.45 * self.em).min(0.5 * area.w), area.y);
             list.circle(corner, 0.42 * self.em, Some(Fill::Solid(Tone::Canvas)), Some(outline));
@@ -74,17 +92,7 @@ impl Pen<'_> {
             PartStyle::Faint => (1.0, Dash::Dots),
             _ => (1.0, Dash::None),
         };
-        Stroke::new(hue(style).map_or(Tone::Ink2, Tone::Hue), width * (self.em / 16.0).max(1.0)).dash(dash)
-    }
-}
-
-fn hue(style: PartStyle) -> Option<Hue> {
-    match style {
-        PartStyle::Active => Some(Hue::Blue),
-        PartStyle::Good => Some(Hue::Green),
-        PartStyle::Bad => Some(Hue::Red),
-        PartStyle::Waiting => Some(Hue::Amber),
-        _ => None,
+        Stroke::new(style_hue(style).map_or(Tone::Ink2, Tone::Hue), width * (self.em / 16.0).max(1.0)).dash(dash)
     }
 }
 

@@ -1,5 +1,7 @@
 //! Draws one cell of the state table, or a row of named values, as a small picture that fits a given room.
 
+use std::borrow::Cow;
+
 use crate::sim::long_lists::entry_count;
 
 use super::model::TableCell;
@@ -92,9 +94,24 @@ pub(crate) fn was_text(cell: &TableCell) -> Option<String> {
     (!was.is_empty() && !is_same_value && was.chars().count() <= MAX_WAS_CHARS).then(|| format!("was {was}"))
 }
 
+/// Whether a value only stands for the lack of one.
+pub(super) fn is_placeholder(item: &CellItem) -> bool {
+    matches!(item.value.as_str(), "none" | "empty")
+}
+
+/// A quorum's count, such as "2 of 3" or "2, needs 2".
+fn count_text(cell: &TableCell) -> String {
+    let StateCell::Quorum { members, needed, total, .. } = &cell.content else { return String::new() };
+    if cell.states_threshold && *needed > 0 {
+        format!("{}, needs {needed}", members.len())
+    } else {
+        format!("{} of {total}", members.len())
+    }
+}
+
 /// A value and its note.
 fn item_spans(item: &CellItem, font: Font, sizes: &Sizes) -> [Span; 2] {
-    let is_faint = item.is_pending || matches!(item.value.as_str(), "none" | "empty" | "lost");
+    let is_faint = item.is_pending || is_placeholder(item) || item.value == "lost";
     let (font, tone) =
         if is_faint { (Font::new(font.size.min(sizes.body().size)), Tone::Ink1) } else { (font, Tone::Ink0) };
     let value = if item.value.is_empty() { String::new() } else { format!("{} ", item.value) };
@@ -105,10 +122,6 @@ fn item_spans(item: &CellItem, font: Font, sizes: &Sizes) -> [Span; 2] {
 fn content_spans(content: &StateCell, font: Font, sizes: &Sizes) -> Vec<Span> {
     match content {
         StateCell::Value(item) | StateCell::Gauge(item, _) => item_spans(item, font, sizes).into(),
-        StateCell::Quorum { members, total, subject, .. } => {
-            let count = CellItem::new(format!("{} of {total}", members.len())).note(subject.clone());
-            item_spans(&count, font, sizes).into()
-        }
         StateCell::Queue(items) | StateCell::Versions(items) | StateCell::Log { entries: items, .. }
             if !items.is_empty() =>
         {
@@ -144,9 +157,15 @@ fn text(cell: &TableCell, name: &str, room: Room, sizes: &Sizes, anchor: Anchor)
         && item.value.bytes().filter(u8::is_ascii_lowercase).count() <= MAX_LARGE_LETTERS
         && text_width(&item.value, sizes.value().weight(weight)) <= inner.0 + 0.01);
     let fonts = [is_short.then(|| sizes.value()), Some(sizes.body()), Some(sizes.small())];
+    let written = match &cell.content {
+        StateCell::Quorum { subject, .. } => {
+            Cow::Owned(StateCell::Value(CellItem::new(count_text(cell)).note(subject.clone())))
+        }
+        content => Cow::Borrowed(content),
+    };
     let spans = |font: Font| {
         let name = (!name.is_empty()).then(|| Span::new(format!("{name}  "), sizes.label(), Tone::Ink1));
-        name.into_iter().chain(content_spans(&cell.content, font.weight(weight), sizes)).collect::<Vec<Span>>()
+        name.into_iter().chain(content_spans(&written, font.weight(weight), sizes)).collect::<Vec<Span>>()
     };
     // Right after the new value or its note, the old one needs parentheses, or they would read as one phrase.
     let has_note = matches!(&cell.content, StateCell::Value(item) if !item.note.is_empty());
@@ -184,7 +203,8 @@ fn abridged(cell: &TableCell, name: &str, inner: Room, sizes: &Sizes) -> TextBlo
     let shorter: Vec<TextBlock> = match &cell.content {
         StateCell::Value(item) | StateCell::Gauge(item, _) => vec![block(&StateCell::value(&item.value), 0)],
         StateCell::Quorum { members, total, .. } => {
-            vec![block(&StateCell::value(format!("{} of {total}", members.len())), 0)]
+            let counts = [count_text(cell), format!("{} of {total}", members.len())];
+            counts.map(|count| block(&StateCell::value(count), 0)).into()
         }
         _ => {
             let first =
@@ -239,14 +259,18 @@ pub(crate) fn discs_width(cell: &TableCell, room: f32, names: ProcessNames<'_>) 
 
 /// One disc for each reply, with a line at the threshold. Returns `None` if there is no room for discs.
 fn quorum(cell: &TableCell, room: Room, sizes: &Sizes, names: ProcessNames<'_>) -> Option<CellPicture> {
-    let StateCell::Quorum { members, needed, total, .. } = &cell.content else { return None };
+    let StateCell::Quorum { members, needed, total, subject } = &cell.content else { return None };
     let (radius, line_gap) = (9.5, if (1..*total).contains(needed) { LINE_GAP } else { 0.0 });
     let discs_width = discs_width(cell, room.0, names).filter(|_| !sizes.is_projector())?;
-    let caption = TextBlock::line([Span::new(cell.content.to_string(), sizes.small(), Tone::Ink1)]);
+    let count = count_text(cell);
+    let with_subject = if subject.is_empty() { count.clone() } else { format!("{subject}: {count}") };
     // A completed tally can be slightly wider than those that the column was sized for.
-    let has_room =
-        2.0 * (radius + PADDING.y) + caption.height() + 2.0 <= room.1 && caption.width() + PADDING.x <= room.0;
-    let caption = if has_room { caption } else { TextBlock::default() };
+    let has_room = |caption: &TextBlock| {
+        2.0 * (radius + PADDING.y) + caption.height() + 2.0 <= room.1 && caption.width() + PADDING.x <= room.0
+    };
+    let texts = [with_subject].into_iter().chain(cell.states_threshold.then_some(count));
+    let mut captions = texts.map(|text| TextBlock::line([Span::new(text, sizes.small(), Tone::Ink1)]));
+    let caption = captions.find(has_room).unwrap_or_default();
     let height = 2.0 * (radius + PADDING.y) + caption.height() + 2.0;
     let mut list = DisplayList::new((discs_width.max(caption.width()) + 2.0 * PADDING.x).min(room.0), height);
     let fill = if *needed > 0 && members.len() >= usize::from(*needed) { Hue::Green } else { Hue::Slate };

@@ -40,6 +40,8 @@ pub struct TableRow {
     pub process: ProcessId,
     pub role: String,
     pub role_note: String,
+    /// Whether the role tells this process from no other, so that a live picture leaves it out.
+    pub is_role_silent: bool,
     pub is_down: bool,
     /// Whether this process took the current step.
     pub is_acting: bool,
@@ -60,6 +62,8 @@ pub struct TableCell {
     pub compared: Vec<Option<u32>>,
     /// For a quorum, the processes whose replies are in flight.
     pub awaited: Vec<ProcessId>,
+    /// Whether a quorum says how many replies it needs, instead of how many there can be.
+    pub states_threshold: bool,
 }
 
 impl TableCell {
@@ -230,6 +234,7 @@ impl TableReader<'_> {
             process,
             role: role.to_owned(),
             role_note,
+            is_role_silent: false,
             is_down: false,
             is_acting,
             is_outside_columns,

@@ -233,7 +233,11 @@ impl Planner<'_> {
             // In a low row, the old value goes after the new one. A live table has better uses for that width.
             let was = if self.is_live && height < 3.0 * self.sizes.body().size { &None } else { was };
             // A change is set in heavier type, so every cell is measured as one.
-            let cell = TableCell { was: Some(was.clone().unwrap_or_default()), ..TableCell::new(cell.clone(), None) };
+            let cell = TableCell {
+                was: Some(was.clone().unwrap_or_default()),
+                states_threshold: self.is_live,
+                ..TableCell::new(cell.clone(), None)
+            };
             let widths = TEXT_WIDTHS.map(|width| (width * self.sizes.scale).min(room - column_gap(self.sizes)));
             let full_height = if let StateCell::Quorum { .. } = cell.content { &widths[1..] } else { &widths[..] };
             let mut pictures = full_height.iter().map(|width| {

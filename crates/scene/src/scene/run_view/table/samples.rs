@@ -1,9 +1,12 @@
 //! The largest cells that each column has in a run. The table is sized so that these fit.
 
+use std::rc::Rc;
+
 use super::blocks::RoleSamples;
 use crate::model::{ProcessId, ProcessNames, Set, interned};
 use crate::scene::run_view::network::parts::samples::PartSamples;
 use crate::scene::run_view::rows::Reading;
+use crate::scene::run_view::state::story::StoryPictures;
 use crate::scene::words::narration::is_program;
 use crate::sim::{CellItem, ColumnStyle, StateCell, StateColumn, World};
 use crate::trace::Recording;
@@ -19,6 +22,8 @@ const MAX_CANDIDATES: usize = 32;
 /// Texts are compared by their length, which only estimates their width, so several are kept.
 const SAMPLE_COUNT: usize = 4;
 const MAX_ROLES: usize = 32;
+/// The least width of a story's table, on a laptop.
+const MIN_STORY_WIDTH: f32 = 130.0;
 /// Moves add at most this many columns.
 const MAX_ADDED_COLUMNS: usize = 4;
 
@@ -69,6 +74,10 @@ pub(crate) struct Samples {
     pub live_width: Option<f32>,
     /// In a live run, what Network draws beside the processes.
     pub parts: PartSamples,
+    /// In a story, the state pictures of its rehearsal.
+    pub story_pictures: Option<Rc<StoryPictures>>,
+    /// In a live run, the role that every process had throughout the trial.
+    pub only_role: Option<String>,
 }
 
 impl ColumnSamples {
@@ -91,6 +100,20 @@ impl ColumnSamples {
     /// Whether it holds logs or queues, which can get longer without limit.
     pub(crate) fn can_grow(&self) -> bool {
         self.cells.iter().any(|(cell, _)| matches!(cell, StateCell::Log { .. } | StateCell::Queue(_)))
+    }
+
+    /// Whether it showed the same for every process throughout a trial, and nothing else speaks for it.
+    fn is_idle(&self) -> bool {
+        let is_wanted = self.is_main || self.is_pinned || self.is_needed || self.is_kept_by_another;
+        !is_wanted && !self.has_changed && self.cells.len() <= 1
+    }
+
+    /// A generous guess at the width of its heading and its cells, on a laptop.
+    fn estimated_width(&self) -> f32 {
+        let longest = self.cells.iter().map(|(cell, _)| length(cell)).max().unwrap_or(0);
+        let chars = longest.max(self.column.heading.len() + 2).max(self.column.note.len());
+        let is_plain = self.cells.iter().all(|(cell, _)| matches!(cell, StateCell::Value(_)));
+        (30.0 + 8.0 * chars as f32).max(if is_plain { 80.0 } else { 190.0 })
     }
 
     /// Whether its heading has a note, a threshold, or the numbers of its boxes under it.
@@ -150,7 +173,7 @@ impl Samples {
     }
 
     /// Settles a live table's columns and its width. Later cells have to fit into them.
-    pub(crate) fn fix(&mut self) {
+    pub(crate) fn fix(&mut self, is_story: bool) {
         if self.is_searching {
             // Of too many variables, those that the trial didn't change go first.
             while self.columns.iter().filter(|it| !it.is_pinned).count() > MAX_COLUMNS {
@@ -160,9 +183,20 @@ impl Samples {
             choose_main(&mut self.columns);
         }
         self.other_roles.iter_mut().for_each(|role| choose_main(&mut role.columns));
+        if is_story && self.columns.iter().any(|it| !it.is_idle()) {
+            self.columns.retain(|it| !it.is_idle());
+        }
+        let mut roles = self.roles.iter().map(|(role, _)| role);
+        self.only_role = roles.next().filter(|first| roles.all(|role| role == *first)).cloned();
+
         let shares = |columns: &[ColumnSamples]| columns.len() + columns.iter().filter(|it| it.can_grow()).count();
         let most = self.other_roles.iter().map(|role| shares(&role.columns)).fold(shares(&self.columns), usize::max);
-        self.live_width = Some(130.0 + 95.0 * most.max(2) as f32);
+        let usual = 130.0 + 95.0 * most.max(2) as f32;
+
+        // A story's cells are known, so its table can be as narrow as they are.
+        let needed = |columns: &[ColumnSamples]| columns.iter().map(ColumnSamples::estimated_width).sum::<f32>();
+        let widest = self.other_roles.iter().map(|role| needed(&role.columns)).fold(needed(&self.columns), f32::max);
+        self.live_width = Some(if is_story { usual.min(widest.max(MIN_STORY_WIDTH)) } else { usual });
     }
 
     /// Takes note of a process's state after a step.

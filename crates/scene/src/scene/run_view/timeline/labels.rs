@@ -12,6 +12,7 @@ use super::label_places::{PLAIN_TEXT_SHARE, covering_cost};
 use super::placer::Placer;
 use crate::scene::draw::display_list::{Anchor, DisplayList, Fill, HitShape, HitTarget, Stroke};
 use crate::scene::draw::path::{Path, Point, Rect, pt};
+use crate::scene::draw::text::Font;
 use crate::scene::draw::theme::{Hue, Tone};
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::run_view::geometry::Geometry;
@@ -53,9 +54,13 @@ pub(super) enum Frame {
     Highlighted,
 }
 
-/// Whether the caption of a crash says what is on the disk.
+/// The size of a live run's timestamps where they have room, on a laptop.
+const LARGE_TIMESTAMP: f32 = 16.0;
+
+/// Whether the caption of a crash says what is on the disk, and whether a timestamp has large type.
 #[derive(Clone, Copy, PartialEq)]
 enum Length {
+    Large,
     Full,
     Short,
 }
@@ -300,7 +305,9 @@ impl<'a> Labeler<'a> {
         for is_cut_off in [true, false] {
             for mark in marks {
                 if self.is_cut_off(mark) == is_cut_off {
-                    let full = self.caption(mark, f32::MAX, Length::Full);
+                    let wants_large = self.geometry.is_live && self.is_timestamp(mark);
+                    let large = wants_large.then(|| self.caption(mark, f32::MAX, Length::Large)).flatten();
+                    let full = large.or_else(|| self.caption(mark, f32::MAX, Length::Full));
                     let needs_short = full.is_none() && is_cut_off;
                     labels.extend(if needs_short { self.caption(mark, f32::MAX, Length::Short) } else { full });
                 }
@@ -336,6 +343,9 @@ impl<'a> Labeler<'a> {
             (None, None) => words.to_owned(),
         };
         let span = match (mark.is_highlighted, self.is_urgent(mark)) {
+            _ if length == Length::Large => {
+                Span::new(words, Font { size: LARGE_TIMESTAMP * sizes.scale, ..sizes.heading() }, Tone::Ink0)
+            }
             (true, _) => Span::new(words, sizes.heading(), Tone::Ink0),
             (false, is_urgent) => Span::new(words, sizes.label(), if is_urgent { Tone::Ink0 } else { Tone::Ink1 }),
         };

@@ -10,13 +10,17 @@ use crate::sim::{PartItem, PartStyle, PartSymbol};
 pub(crate) const COLORS: [Hue; 6] = [Hue::Blue, Hue::Magenta, Hue::Green, Hue::Amber, Hue::Slate, Hue::Red];
 
 pub(crate) fn hue_of(item: &PartItem) -> Option<Hue> {
-    match (item.color, item.style) {
-        (Some(color), _) => Some(COLORS[color as usize % COLORS.len()]),
-        (None, PartStyle::Active) => Some(Hue::Blue),
-        (None, PartStyle::Good) => Some(Hue::Green),
-        (None, PartStyle::Bad) => Some(Hue::Red),
-        (None, PartStyle::Waiting) => Some(Hue::Amber),
-        (None, _) => None,
+    item.color.map(|color| COLORS[color as usize % COLORS.len()]).or(style_hue(item.style))
+}
+
+/// A style has the same hue beside a process and in a state picture.
+pub(crate) fn style_hue(style: PartStyle) -> Option<Hue> {
+    match style {
+        PartStyle::Active => Some(Hue::Blue),
+        PartStyle::Good => Some(Hue::Green),
+        PartStyle::Bad => Some(Hue::Red),
+        PartStyle::Waiting => Some(Hue::Amber),
+        _ => None,
     }
 }
 
