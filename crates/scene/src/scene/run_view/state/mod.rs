@@ -156,7 +156,7 @@ fn draw(
     // In a playground, the steps come too quickly to highlight each one.
     let previous = input.event.checked_sub(1).filter(|_| options.clock.is_none());
     let before = previous.and_then(|event| state_picture(input.recording, event, actor, input.world.now()));
-    let before = before.as_ref().map(|before| &before.parts[..]);
+    let before = options.clock.is_none().then(|| &before.as_ref().unwrap_or(&data).parts[..]);
     let frame = story.map(StoryPictures::frame).unwrap_or_default();
     let mut pen =
         Pen { parts: data.parts.iter().collect(), before, em: sizes.small().size, least_em: sizes.small().size };

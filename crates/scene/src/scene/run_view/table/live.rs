@@ -49,8 +49,8 @@ fn follow_clock(
         row.is_role_silent =
             row.role == ViewSpec::new().plain_role || outline.samples.only_role.as_ref() == Some(&row.role);
         // The row that the headline is about shows what that very step has changed.
-        let is_told =
-            options.is_told(row.process) && input.acting_process() == Some(row.process) && clock.now == world.now();
+        let is_subject = options.is_told(row.process) || options.spotlight.is_some();
+        let is_told = is_subject && input.acting_process() == Some(row.process) && clock.now == world.now();
         let since = input.event.checked_sub(1).filter(|_| is_told).or(earlier).filter(|_| !row.is_down);
         let past = since.map(|since| readings_since(input, outline, row.process, since)).unwrap_or_default();
 
