@@ -47,7 +47,8 @@ fn assert_export_agrees(session: &Session) {
     assert_eq!(session.calm_heading().1, headline, "{}", session.card().id);
     let exported = session.calm_figure(&ExportOptions { width: 2400, ..ExportOptions::default() });
     let exported = without_spaces(&texts(&exported).concat());
-    assert!(exported.contains(&without_spaces(&format!("{headline}{detail}"))), "{detail}\n{exported}");
+    let note = headline::brief(session).note();
+    assert!(exported.contains(&without_spaces(&format!("{headline}{note}{detail}"))), "{detail}\n{exported}");
     assert!(!exported.contains("thisstep"), "the page marks no step, because the headline may be about an earlier one");
 }
 
