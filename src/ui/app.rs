@@ -11,17 +11,15 @@ use super::browser::address::Address;
 use super::browser::focus::FocusTracker;
 use super::browser::preferences::{PreferenceChanges, migrate_speed, restore_preferences};
 use super::browser::{address, browser, crash_page, location};
-use super::canvas::animation::AnimationLoop;
-use super::canvas::colours::CanvasColours;
 use super::canvas::film::Film;
 use super::embed::Embed;
 use super::header::HEADING_ID;
 use super::input::listeners;
 use super::input::listeners::Listener;
-use super::input::pull::TimeDrag;
+use super::input::pointer::PointerMessage;
 pub use super::message::AppMessage;
 use super::run_page::fit::fit_text;
-use super::run_page::picture::sheet::PictureCanvas;
+use super::run_page::stage::Stage;
 use super::run_page::{self, QuestionFocus};
 use super::widgets::notice::notice;
 use super::workers::jobs::BackgroundJobs;
@@ -40,30 +38,17 @@ use crate::session::{ExploreMessage, Input, LectureMessage, PresentMessage, Sess
 /// The session, shared with the frame loop and the page's JavaScript interface.
 pub type SharedSession = Rc<RefCell<Session>>;
 
-/// The picture of the run, while it is on the page.
-pub type SharedPicture = Rc<RefCell<Option<PictureCanvas>>>;
-
 /// While events go by faster than anyone can read, the text beside the picture is updated at intervals of this many ms.
 const TEXT_UPDATE_MS: f64 = 120.0;
 
 /// Root component: the session, and the state of the page that is no part of it.
 pub struct App {
     pub(super) session: SharedSession,
-    /// The run page's picture, and its canvas.
-    pub(super) picture: SharedPicture,
-    pub(super) canvas: NodeRef,
-    pub(super) animation: Option<AnimationLoop>,
-    pub(super) tooltip: NodeRef,
-    /// Drag on the picture of a watched run, which moves the playhead.
-    pub(super) time_drag: Option<TimeDrag>,
-    /// Distance that the wheel has turned over the picture since its last whole step, px.
-    pub(super) wheel_remainder: f64,
+    pub(super) stage: Stage,
     /// Whether single letters act as commands.
     pub(super) uses_single_keys: bool,
     /// Whether the sheet of keys lists all commands.
     pub(super) shows_all_keys: bool,
-    /// The colours of the canvases.
-    pub(super) palette: CanvasColours,
     /// Element with the ring and the spotlight that follow the pointer in a presentation.
     pub(super) pointer_marks: NodeRef,
     pub(super) embed: Option<Embed>,
@@ -90,7 +75,6 @@ pub struct App {
     _listeners: Vec<Listener>,
     pixel_ratio: f64,
     _pixel_ratio_listener: Option<Listener>,
-    pub(super) size_observer: Option<listeners::SizeObserver>,
 }
 
 /// Puts the page into its element.
@@ -194,19 +178,13 @@ impl Component for App {
         let session: SharedSession = Rc::new(RefCell::new(session));
         let link = ctx.link().clone();
         let listeners = listeners::add_listeners(&link, &session);
-        let picture = SharedPicture::default();
-        api::expose(session.clone(), picture.clone(), link.callback(|()| AppMessage::ChangedByScript));
+        let stage = Stage::new(session.clone(), link.callback(AppMessage::Session), embed.is_none());
+        api::expose(session.clone(), stage.picture.clone(), link.callback(|()| AppMessage::ChangedByScript));
         App {
             session,
-            picture,
-            canvas: NodeRef::default(),
-            animation: None,
-            tooltip: NodeRef::default(),
-            time_drag: None,
-            wheel_remainder: 0.0,
+            stage,
             uses_single_keys: browser::uses_single_keys(),
             shows_all_keys: false,
-            palette: CanvasColours::new(browser::theme()),
             pointer_marks: NodeRef::default(),
             embed,
             film: None,
@@ -225,7 +203,6 @@ impl Component for App {
             _listeners: listeners,
             pixel_ratio: browser::pixel_ratio(),
             _pixel_ratio_listener: listeners::on_pixel_ratio_change(ctx.link()),
-            size_observer: None,
         }
     }
 
@@ -235,7 +212,7 @@ impl Component for App {
         let page = (self.session.borrow().current_route().page, self.session.borrow().shows_loading());
         let is_new_page = self.last_page.replace(page) != Some(page);
         if is_new_page {
-            self.attach_canvas(ctx);
+            self.stage.attach_canvas(ctx.link().callback(|()| AppMessage::Resize));
         }
         if is_first_render {
             self.load_tools(ctx);
@@ -249,7 +226,8 @@ impl Component for App {
                 ctx.link().send_message(AppMessage::WriteAddress);
             }
             drop(session);
-            self.start_animation(ctx);
+            self.stage.start_animation(ctx.link().callback(|()| AppMessage::ClockRan));
+            listeners::repaint_with_fonts(ctx.link());
             crash_page::set_recovery_fragment(&self.session.borrow().fragment());
             self.jobs.sync(&self.session, ctx.link().callback(AppMessage::Session));
         }
@@ -265,7 +243,7 @@ impl Component for App {
         }
         browser::set_title(page_title(&self.session.borrow()).as_deref());
         self.refresh_picture();
-        if let Some(picture) = self.picture.borrow_mut().as_mut() {
+        if let Some(picture) = self.stage.picture.borrow_mut().as_mut() {
             let session = self.session.borrow();
             picture.paint_after_render(&session);
             // In a presentation the focus would point at an answer, and Space would give it.
@@ -287,7 +265,7 @@ impl Component for App {
             AppMessage::Session(message) => self.receive(ctx, message),
             AppMessage::ChangedByScript => {
                 self.open_charts_if_meant();
-                self.clear_hover();
+                self.stage.clear_hover();
                 self.follow_session(ctx, true);
                 true
             }
@@ -297,32 +275,14 @@ impl Component for App {
                 true
             }
             AppMessage::Key(event) => self.handle_key(ctx, &event),
-            AppMessage::PointerLeave => {
-                audience::screen::hide_ring(&self.pointer_marks);
-                self.clear_hover();
-                false
-            }
-            AppMessage::PictureMove(event) => {
-                if !self.continue_time_drag(ctx, &event) {
-                    self.hover_picture(&event);
+            AppMessage::Pointer(message) => {
+                match &message {
+                    PointerMessage::Move(event) => audience::screen::follow_pointer(&self.pointer_marks, event),
+                    PointerMessage::Leave => audience::screen::hide_ring(&self.pointer_marks),
+                    _ => {}
                 }
+                self.stage.follow_pointer(message);
                 false
-            }
-            AppMessage::PicturePress(event) => {
-                self.start_time_drag(&event);
-                false
-            }
-            AppMessage::PictureWheel(event) => {
-                self.step_by_wheel(ctx, &event);
-                false
-            }
-            AppMessage::PictureFocus => {
-                self.animation.iter().for_each(AnimationLoop::request_frame);
-                false
-            }
-            AppMessage::PictureClick(event) => {
-                self.click_picture(ctx, &event);
-                true
             }
             AppMessage::Resize => {
                 self.refresh_picture();
@@ -331,7 +291,7 @@ impl Component for App {
                     || browser::element(super::run_page::overlay::chips::CHIPS_ID).is_some()
             }
             AppMessage::RepaintAll => {
-                self.picture.borrow_mut().iter_mut().for_each(PictureCanvas::invalidate);
+                self.stage.invalidate();
                 self.refresh_picture();
                 false
             }
@@ -383,15 +343,7 @@ impl Component for App {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let full_session = self.session.borrow();
         let session = full_session.visible();
-        let shared = self.session.clone();
-        // Events of the visible run have other numbers in the whole run.
-        let dispatch = ctx.link().callback(move |input: Input| {
-            AppMessage::Session(match input {
-                Input::Player(PlayerInput::Playback(message)) => shared.borrow().to_whole_run(message.into()).into(),
-                Input::Player(PlayerInput::Select(message)) => shared.borrow().to_whole_run(message.into()).into(),
-                input => input,
-            })
-        });
+        let dispatch = self.stage.visible_dispatch();
         let link = ctx.link();
         let is_presenting = session.view.presenting.is_some();
         let (route, is_loading) = (full_session.current_route(), full_session.shows_loading());
@@ -504,7 +456,7 @@ impl App {
         migrate_speed(&mut self.session.borrow_mut());
         if !handling.keeps_tooltip {
             // The hovered mark may have moved or be hidden now.
-            self.clear_hover();
+            self.stage.clear_hover();
         }
         self.follow_session(ctx, handling.changes_address);
         if handling.edits_program {
@@ -544,14 +496,7 @@ impl App {
         if theme != browser::theme() {
             browser::set_theme(theme);
         }
-        self.palette.set_theme(theme);
-        if let Some(picture) = self.picture.borrow_mut().as_mut() {
-            picture.set_appearance(self.palette.colours.clone(), browser::prefers_reduced_motion());
-            picture.follow(&self.session.borrow());
-        }
-        if let Some(animation) = &self.animation {
-            animation.request_frame();
-        }
+        self.stage.refresh(theme);
     }
 
     fn handle_key(&mut self, ctx: &Context<Self>, event: &KeyboardEvent) -> bool {

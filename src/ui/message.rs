@@ -1,8 +1,9 @@
 //! Messages to the root component: those for the session, and events of the browser.
 
-use web_sys::{KeyboardEvent, MouseEvent, PointerEvent, WheelEvent};
+use web_sys::KeyboardEvent;
 
 use super::canvas::export::ExportCommand;
+use super::input::pointer::PointerMessage;
 use crate::session::Input;
 
 /// Messages to the root component.
@@ -13,14 +14,7 @@ pub enum AppMessage {
     /// The clock of a playground has run far enough for the page to be rendered again.
     ClockRan,
     Key(KeyboardEvent),
-    PointerLeave,
-    /// The pointer moves over the run page's picture.
-    PictureMove(PointerEvent),
-    PictureClick(MouseEvent),
-    PicturePress(PointerEvent),
-    PictureWheel(WheelEvent),
-    /// The focus has entered or left a message or a process in the picture of the Simple view.
-    PictureFocus,
+    Pointer(PointerMessage),
     Resize,
     /// A canvas has lost its contents, or the fonts have arrived.
     RepaintAll,

@@ -81,6 +81,11 @@ pub async fn load_for_figures(algorithm: String) -> Result<(), &'static str> {
     load_all().await.map_err(|_| NOT_LOADED)
 }
 
+/// Loads what a compact player needs besides its run: the cards, *Split…*, and the clocks' switch.
+pub async fn load_for_moves() -> Result<(), &'static str> {
+    split::tools().await.map_err(|_| NOT_LOADED)
+}
+
 /// Loads all parts, once. The error is a message for the user, and the next call tries again.
 pub async fn load_all() -> Result<(), String> {
     if !is_complete() {

@@ -16,7 +16,7 @@ use yew::html::Scope;
 use yew::prelude::*;
 
 use super::api::api;
-use super::app::{App, AppMessage, SharedPicture};
+use super::app::{App, AppMessage};
 use super::browser::address::{Address, HistoryEntry};
 use super::browser::sheets;
 use super::canvas::export;
@@ -25,6 +25,7 @@ use super::run_page::footer::{HostButtons, requests};
 use super::run_page::heading::{Terms, terms};
 use super::run_page::menus::popover;
 use super::run_page::playground;
+use super::run_page::stage::SharedPicture;
 use super::run_page::{WatchParts, drawer, scenario};
 use super::workers::jobs::ToolSync;
 use super::workers::{jobs, sweep_runner, task};

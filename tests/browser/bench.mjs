@@ -89,7 +89,7 @@ async function untilPainted(browser, address, awaited = ".sheet") {
   await session.send("Network.emulateNetworkConditions", NETWORK);
   await page.addInitScript((awaited) => {
     const look = () => {
-      if (!document.querySelector(".sheet canvas, .cluster canvas")?.width || !document.querySelector(awaited)) return requestAnimationFrame(look);
+      if (!document.querySelector(".sheet canvas")?.width || !document.querySelector(awaited)) return requestAnimationFrame(look);
       requestAnimationFrame(() => {
         const files = [...performance.getEntriesByType("navigation"), ...performance.getEntriesByType("resource")];
         globalThis.benchResult = { ms: performance.now(), bytes: files.reduce((sum, file) => sum + file.encodedBodySize, 0) };
@@ -116,7 +116,7 @@ async function links(site) {
   const { origin, close } = await serve(DIST, { compressed: true });
   const repeated = (path) => Array(RUNS).fill(path);
   const cases = [
-    ["the home page", repeated(""), true, ".cluster-foot"],
+    ["the home page", repeated(""), true, ".cluster .bar"],
     ["a link to Raft", repeated(`?view=watch${fragments.raft}`), true],
     ["a link to a question on Raft", repeated("#question=raft/split-vote/1"), true],
     ["a link to each algorithm", Object.values(fragments).map((fragment) => `?view=watch${fragment}`), true],

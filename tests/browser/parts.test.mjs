@@ -137,8 +137,11 @@ test("the home page runs and takes a move with Raft's files alone", async () => 
   const { page, context, faults, release, algorithms } = await openEarly("/");
   assert.deepEqual(algorithms, ["raft"]);
   await page.getByRole("button", { name: /^Crash/ }).click();
-  await page.getByRole("button", { name: /^Restart/ }).waitFor();
+  await page.getByRole("button", { name: /Restart D$/ }).waitFor();
+  // This click has to wait for the tools.
+  await page.getByRole("button", { name: "Split…" }).click();
   release();
+  await page.getByRole("region", { name: "Split the network" }).waitFor();
   assert.deepEqual(await faults(), []);
   await context.close();
 });

@@ -126,8 +126,8 @@ test("the home page keeps running, and a translated assignment keeps its code", 
   const translate = await translator(page, "wrapping");
   for (let round = 0; round < 2; round++) {
     await translate();
-    const said = await page.locator(".cluster p[aria-live]").textContent();
-    await page.waitForFunction((said) => document.querySelector(".cluster p[aria-live]").textContent !== said, said);
+    const said = await page.locator(".cluster .ask h1").textContent();
+    await page.waitForFunction((said) => document.querySelector(".cluster .ask h1").textContent !== said, said);
   }
   await page.evaluate(() => (location.hash = "#assignment=reliable-broadcast"));
   const program = submission("reliable-broadcast/reference.orr");

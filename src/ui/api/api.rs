@@ -18,8 +18,9 @@ use crate::scene::run_view::options::Picture;
 use crate::session::address::{part_address, part_message};
 use crate::session::route::Page;
 use crate::session::{Input, Session, outside};
-use crate::ui::app::{SharedPicture, SharedSession};
+use crate::ui::app::SharedSession;
 use crate::ui::browser::browser;
+use crate::ui::run_page::stage::SharedPicture;
 use crate::ui::tools;
 
 thread_local! {

@@ -2,21 +2,16 @@
 
 use gloo_events::{EventListener, EventListenerPhase};
 use wasm_bindgen::prelude::*;
-use web_sys::HtmlCanvasElement;
 use yew::html::Scope;
 use yew::prelude::*;
 
-use super::pinch::zoom_listeners;
 use crate::player::message::RunMessage;
 use crate::run_formats::MAX_RECORD_BYTES;
 use crate::session::{Input, ReadMessage};
 use crate::ui::app::{App, AppMessage, SharedSession};
 use crate::ui::browser::browser;
 use crate::ui::browser::browser::{listen, listen_in_phase};
-use crate::ui::canvas::animation::AnimationLoop;
 use crate::ui::canvas::{colours, export};
-use crate::ui::run_page::frame::{self, Frames};
-use crate::ui::run_page::picture::sheet::PictureCanvas;
 use crate::ui::tools;
 
 /// The code of a key that an input method has taken. Safari gives it to the `Enter` that ends a composition.
@@ -102,66 +97,20 @@ pub fn on_pixel_ratio_change(link: &Scope<App>) -> Option<Listener> {
 /// Observer of the canvases' sizes, and the function that it calls.
 pub type SizeObserver = (web_sys::ResizeObserver, Closure<dyn FnMut(JsValue)>);
 
+/// Text is measured for the page's own fonts, so this paints once more when they have arrived.
+pub fn repaint_with_fonts(link: &Scope<App>) {
+    let link = link.clone();
+    let fonts = browser::document().map(|page| page.fonts());
+    if let Some(Ok(ready)) = fonts.map(|fonts| fonts.ready()) {
+        wasm_bindgen_futures::spawn_local(async move {
+            // Without its fonts the page is still usable, so nothing is said.
+            let _ = wasm_bindgen_futures::JsFuture::from(ready).await;
+            link.send_message(AppMessage::RepaintAll);
+        });
+    }
+}
+
 impl App {
-    /// Starts the loop of animation frames, which paints the canvases that the page has.
-    pub(in crate::ui) fn start_animation(&mut self, ctx: &Context<Self>) {
-        let (picture, session) = (self.picture.clone(), self.session.clone());
-        let dispatch = ctx.link().callback(AppMessage::Session);
-        let (clock_ran, mut frames) = (ctx.link().callback(|()| AppMessage::ClockRan), Frames::default());
-        self.animation = Some(AnimationLoop::new(move |elapsed_ms| {
-            let mut painter = picture.borrow_mut();
-            let Some(canvas) = painter.as_mut() else { return false };
-            frame::advance(&mut frames, &mut session.borrow_mut(), canvas.pointed_at(), elapsed_ms);
-            let is_live = session.borrow().is_live();
-            let is_animating = !is_live && canvas.tick(&session.borrow(), elapsed_ms);
-            if is_live && frames.needs_paint {
-                canvas.paint_live(&session.borrow());
-            }
-            drop(painter);
-            if let Some(message) = frames.due.take() {
-                dispatch.emit(Input::Player(message));
-            } else if frames.needs_render {
-                clock_ran.emit(());
-            }
-            frames.needs_frame || is_animating
-        }));
-        // Text is measured for the page's own fonts; paint once more when they have arrived.
-        let link = ctx.link().clone();
-        let fonts = browser::document().map(|page| page.fonts());
-        if let Some(Ok(ready)) = fonts.map(|fonts| fonts.ready()) {
-            wasm_bindgen_futures::spawn_local(async move {
-                // Without its fonts the page is still usable, so nothing is said.
-                let _ = wasm_bindgen_futures::JsFuture::from(ready).await;
-                link.send_message(AppMessage::RepaintAll);
-            });
-        }
-    }
-
-    /// Attaches a painter and a size observer to the canvas, if the page has one now.
-    pub(in crate::ui) fn attach_canvas(&mut self, ctx: &Context<Self>) {
-        if let Some((observer, _)) = self.size_observer.take() {
-            // Its callback is dropped here, so it must not fire again.
-            observer.disconnect();
-        }
-        let canvas: Option<HtmlCanvasElement> = self.canvas.cast();
-        let link = ctx.link().clone();
-        let on_resize = Closure::<dyn FnMut(JsValue)>::new(move |_| link.send_message(AppMessage::Resize));
-        if let Ok(observer) = web_sys::ResizeObserver::new(on_resize.as_ref().unchecked_ref()) {
-            // Observe device pixels: on another screen their number changes while the CSS size does not.
-            let options = browser::js_object(&[("box", "device-pixel-content-box".into())]);
-            if let Some(element) = &canvas
-                && browser::call_method(&observer, "observe", &[element, &options]).is_err()
-            {
-                observer.observe(element);
-            }
-            self.size_observer = Some((observer, on_resize));
-        }
-        let dispatch = ctx.link().callback(AppMessage::Session);
-        let listeners =
-            canvas.as_ref().map(|canvas| zoom_listeners(canvas, &self.session, dispatch)).unwrap_or_default();
-        *self.picture.borrow_mut() = canvas.and_then(|canvas| PictureCanvas::new(canvas, listeners));
-    }
-
     /// Reads a file that the person chose, unless it is too large to be one of ours.
     pub(in crate::ui) fn open_file(&mut self, ctx: &Context<Self>, file: web_sys::File) {
         if file.size() as u64 > MAX_RECORD_BYTES as u64 {

@@ -3,4 +3,4 @@
 pub mod listeners;
 pub mod pointer;
 pub mod pull;
-mod pinch;
+pub mod pinch;

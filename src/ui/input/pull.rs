@@ -1,15 +1,14 @@
 //! Dragging through time in the calm view: the diagram, the now line, or a handle of a cut follows the pointer.
 
 use web_sys::{PointerEvent, WheelEvent};
-use yew::prelude::*;
 
 use crate::model::ProcessId;
 use crate::player::message::{CausalityMessage, PlaybackMessage, QuestionMessage};
 use crate::scene::draw::hit::HitTarget;
 use crate::scene::run_view::options::Picture;
 use crate::session::Input;
-use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
+use crate::ui::run_page::stage::Stage;
 
 /// Distance of the pointer that is one step, px.
 const DRAG_PX_PER_STEP: f32 = 56.0;
@@ -33,8 +32,8 @@ pub struct TimeDrag {
     pub has_moved: bool,
 }
 
-impl App {
-    pub(in crate::ui) fn start_time_drag(&mut self, event: &PointerEvent) {
+impl Stage {
+    pub(super) fn start_time_drag(&mut self, event: &PointerEvent) {
         self.time_drag = None;
         // A second finger turns the drag into a pinch.
         if event.pointer_type() == "touch" && !event.is_primary() {
@@ -65,7 +64,7 @@ impl App {
     }
 
     /// Follows a move of the pointer. Returns whether a drag has gone at least one step.
-    pub(in crate::ui) fn continue_time_drag(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
+    pub(super) fn continue_time_drag(&mut self, event: &PointerEvent) -> bool {
         let Some(mut drag) = self.time_drag.filter(|_| event.buttons() & 1 != 0) else { return false };
         let pointer_px = self
             .picture
@@ -74,9 +73,7 @@ impl App {
             .map(|picture| picture.axis_position(event.offset_x() as f32, event.offset_y() as f32));
         if let Some((process, position)) = drag.handle.zip(pointer_px) {
             self.time_drag = Some(TimeDrag { has_moved: true, ..drag });
-            self.move_cut_to(process, position)
-                .into_iter()
-                .for_each(|it| ctx.link().send_message(AppMessage::Session(it)));
+            self.move_cut_to(process, position).into_iter().for_each(|it| self.dispatch.emit(it));
             return true;
         }
         let steps = pointer_px.map_or(0.0, |pointer_px| (pointer_px - drag.start_px) / DRAG_PX_PER_STEP).round() as i64;
@@ -92,7 +89,7 @@ impl App {
             let seek = session.to_whole_run(PlaybackMessage::Seek(target_event).into());
             (target_event != shown.playback.event).then_some(seek)
         };
-        seek.into_iter().for_each(|seek| ctx.link().send_message(AppMessage::Session(seek.into())));
+        seek.into_iter().for_each(|seek| self.dispatch.emit(seek.into()));
         drag.has_moved
     }
 
@@ -116,14 +113,15 @@ impl App {
     }
 
     /// One notch of the wheel is one step, where the page itself cannot scroll.
-    pub(in crate::ui) fn step_by_wheel(&mut self, ctx: &Context<Self>, event: &WheelEvent) {
-        if browser::can_scroll() || self.embed.is_some() || event.ctrl_key() {
+    pub(super) fn step_by_wheel(&mut self, event: &WheelEvent) {
+        let Some(remainder) = self.wheel_remainder.as_mut().filter(|_| !browser::can_scroll() && !event.ctrl_key())
+        else {
             return;
-        }
-        self.wheel_remainder += event.delta_y() + event.delta_x();
-        let steps = (self.wheel_remainder / WHEEL_PX_PER_STEP).trunc();
+        };
+        *remainder += event.delta_y() + event.delta_x();
+        let steps = (*remainder / WHEEL_PX_PER_STEP).trunc();
         if steps != 0.0 {
-            self.wheel_remainder -= steps * WHEEL_PX_PER_STEP;
+            *remainder -= steps * WHEEL_PX_PER_STEP;
             let session = self.session.borrow();
             let event = session.visible().playback.event;
             // At both ends of the run it does nothing.
@@ -131,7 +129,7 @@ impl App {
             drop(session);
             if !is_at_end {
                 let step = PlaybackMessage::Step(steps.signum() as i32);
-                ctx.link().send_message(AppMessage::Session(step.into()));
+                self.dispatch.emit(step.into());
             }
         }
     }

@@ -34,7 +34,7 @@ pub fn page(app: &App, route: &Route, link: &Scope<App>, dispatch: &Callback<Inp
         Page::Scenarios | Page::Code => algorithm::page(session, route, dispatch),
         Page::Practice => practice::page(session, route.algorithm.as_deref(), link, dispatch),
         Page::Idea => learn::idea_page(session, dispatch).unwrap_or_default(),
-        Page::Problem => super::problem::page(session, &app.palette.colours, dispatch).unwrap_or_default(),
+        Page::Problem => super::problem::page(session, &app.stage.palette.colours, dispatch).unwrap_or_default(),
         Page::Summary => summary::page(session, link, dispatch),
         Page::Assignment => assignment::page(&app.session, dispatch),
         Page::Lab => lab::page(&app.session, dispatch),
@@ -44,7 +44,7 @@ pub fn page(app: &App, route: &Route, link: &Scope<App>, dispatch: &Callback<Inp
         Page::Sheet => sheet::page(session, link, dispatch),
         Page::StudentId => sheet::student_page(session, dispatch),
         Page::Create => create::page(session, link, dispatch),
-        Page::Draw => draw::page(session, (&app.session, &app.palette.colours), dispatch),
+        Page::Draw => draw::page(session, (&app.session, &app.stage.palette.colours), dispatch),
     };
 
     // A teacher's draft of an assignment belongs to Teach.

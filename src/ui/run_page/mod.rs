@@ -2,6 +2,7 @@
 //!
 //! Each folder draws one part, from the folder of the same name in `player/run_page`.
 
+pub mod compact;
 pub mod drawer;
 pub mod fit;
 pub mod footer;
@@ -14,6 +15,7 @@ pub mod panels;
 pub mod picture;
 pub mod playground;
 pub mod scenario;
+pub mod stage;
 
 use yew::html::Scope;
 use yew::prelude::*;
@@ -34,12 +36,14 @@ use crate::session::{Input, Session};
 use crate::ui::app::{App, AppMessage};
 use crate::ui::browser::browser;
 use crate::ui::header::top_bar;
+use crate::ui::input::pointer::PointerMessage;
 use crate::ui::tools;
 use footer::question::{NEXT_BUTTON_ID, TURN_BUTTON_ID};
 use heading::{answers, heading};
 use overlay::vote;
 use picture::marks::{self, POPOVER_ID};
 use picture::{sheet, state};
+use stage::Stage;
 
 pub const DRAWER_ID: &str = "drawer";
 
@@ -60,10 +64,7 @@ pub struct WatchParts {
 
 /// The page, the classes that describe it to the style sheets, and what a screen reader announces about it.
 pub fn page(app: &App, link: &Scope<App>, dispatch: &Callback<Input>) -> (Html, Classes, String) {
-    let (session, canvas, tooltip) = (&*app.session.borrow(), &app.canvas, &app.tooltip);
-    // While a question is open, this holds nothing that comes later.
-    let shown = session.visible();
-    let (question, tools) = (shown.question_view(), tools::loaded());
+    let (session, tools) = (&*app.session.borrow(), tools::loaded());
     let in_frame = tools.filter(|_| app.embed.is_some_and(|embed| embed.views.is_some()));
     let parts = tools::watching().and_then(|watching| match session.is_live() {
         _ if in_frame.is_some() => in_frame.map(|tools| (tools.frame_parts)(session, dispatch)),
@@ -79,6 +80,34 @@ pub fn page(app: &App, link: &Scope<App>, dispatch: &Callback<Input>) -> (Html, 
         (session.is_live() && in_frame.is_none()).then_some("is-playground"),
         tools::drawer().map(|drawer| (drawer.page_classes)(session.calm_run()))
     );
+    let (player, announcement) = player(&app.stage, parts, result, &link.callback(AppMessage::Pointer), dispatch);
+    // The top bar comes late so that Tab reaches the question first; `static/run-page.css` moves it to the top.
+    let page = html! {
+        <>
+            { player }
+            { top_bar(session, dispatch) }
+            if let Some(tool) = session.open_tool() {
+                <aside id={DRAWER_ID} class="drawer" aria-label="Tools">
+                    if let Some(drawer) = tools::drawer() { { (drawer.contents)(session, tool, dispatch) } }
+                </aside>
+            }
+        </>
+    };
+    (page, class, announcement)
+}
+
+/// The heading, the picture, and the bar, and what a screen reader announces about them. A `result` covers the picture.
+fn player(
+    stage: &Stage,
+    parts: WatchParts,
+    result: Option<Html>,
+    pointer: &Callback<PointerMessage>,
+    dispatch: &Callback<Input>,
+) -> (Html, String) {
+    let (session, canvas, tooltip) = (&*stage.session.borrow(), &stage.canvas, &stage.tooltip);
+    // While a question is open, this holds nothing that comes later.
+    let shown = session.visible();
+    let (question, tools) = (shown.question_view(), tools::loaded());
     let state = spoken_state(session);
     let announcement = match parts.announcement {
         // The headline of a key step stays long enough to be read aloud.
@@ -89,10 +118,9 @@ pub fn page(app: &App, link: &Scope<App>, dispatch: &Callback<Input>) -> (Html, 
         text => state.changes(shown.names()).iter().fold(text, |text, change| format!("{text} {change}.")),
     };
     // The canvas must survive every render, so each optional part around it is an `if`, which keeps its place.
-    // The top bar comes late so that Tab reaches the question first; `static/run-page.css` moves it to the top.
-    let page = html! {
+    let player = html! {
         <>
-            <main class="question">
+            <@{if shown.view.looks.is_compact { "div" } else { "main" }} class="question">
                 { parts.heading }
                 { parts.chips }
                 if let Some(beside) = parts.beside { <div id={fit::BESIDE_ID} class="beside">{ beside }</div> }
@@ -107,10 +135,10 @@ pub fn page(app: &App, link: &Scope<App>, dispatch: &Callback<Input>) -> (Html, 
                     { parts.overlay }
                     <div id={sheet::SCROLLER_ID} class="picture">
                         <canvas ref={canvas.clone()} role="img" aria-label={format!("{} up to the current step", shown.card().name)} aria-describedby={sheet::DESCRIPTION_ID}
-                            onpointerdown={link.callback(AppMessage::PicturePress)} onwheel={link.callback(AppMessage::PictureWheel)}
-                            onpointermove={link.callback(AppMessage::PictureMove)} onclick={link.callback(AppMessage::PictureClick)} onpointerleave={link.callback(|_| AppMessage::PointerLeave)} />
+                            onpointerdown={pointer.reform(PointerMessage::Press)} onwheel={pointer.reform(PointerMessage::Wheel)}
+                            onpointermove={pointer.reform(PointerMessage::Move)} onclick={pointer.reform(PointerMessage::Click)} onpointerleave={pointer.reform(|_| PointerMessage::Leave)} />
                         if let Some(question) = &question { { answers::cut_handles(question, dispatch, shown.names()) } }
-                        { marks::container(link.callback(|_| AppMessage::PictureFocus), dispatch) }
+                        { marks::container(pointer.reform(|_| PointerMessage::Focus), dispatch) }
                     </div>
                     if let Some(watching) = tools::watching() { { (watching.picture_switch)(session.calm_run(), dispatch) } }
                     if let Some(drawer) = tools::drawer() { { (drawer.timeline_controls)(session.calm_run(), dispatch) } }
@@ -120,17 +148,11 @@ pub fn page(app: &App, link: &Scope<App>, dispatch: &Callback<Input>) -> (Html, 
                     if let Some(card) = question.as_ref().and_then(|question| vote::vote_card(question, dispatch)) { { card } }
                     <div class="tooltip" ref={tooltip.clone()} aria-hidden="true"></div>
                 </div>
-            </main>
+            </@>
             { parts.footer }
-            { top_bar(session, dispatch) }
-            if let Some(tool) = session.open_tool() {
-                <aside id={DRAWER_ID} class="drawer" aria-label="Tools">
-                    if let Some(drawer) = tools::drawer() { { (drawer.contents)(session, tool, dispatch) } }
-                </aside>
-            }
         </>
     };
-    (page, class, announcement)
+    (player, announcement)
 }
 
 /// The parts of the page for a question.

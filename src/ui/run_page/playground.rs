@@ -15,14 +15,22 @@ use crate::ui::browser::sheets;
 use crate::ui::hub;
 
 pub fn playground_parts(session: &Session, dispatch: &Callback<Input>) -> WatchParts {
-    sheets::adopt_styles(embedded_text!("static/playground.css"));
+    adopt_styles();
     let text = Heading::of_playground(session);
     WatchParts {
         heading: hub::run_heading(session, &text, html! {}, dispatch),
         chips: chip_bar(session, dispatch),
         overlay: side_pane(session, &text, dispatch),
         footer: bar(session, story_buttons(session, dispatch), dispatch),
-        announcement: if headline::is_news(session) { text.announcement(session) } else { String::new() },
+        announcement: announcement(session, &text),
         ..WatchParts::default()
     }
+}
+
+pub(super) fn adopt_styles() {
+    sheets::adopt_styles(embedded_text!("static/playground.css"));
+}
+
+pub(super) fn announcement(session: &Session, text: &Heading) -> String {
+    if headline::is_news(session) { text.announcement(session) } else { String::new() }
 }

@@ -5,6 +5,7 @@ pub mod playback;
 pub mod question;
 pub mod requests;
 mod scrubber;
+mod speed_menu;
 pub mod stories;
 mod track;
 

@@ -26,7 +26,8 @@ pub(super) fn buttons(shown: &Shown, dispatch: &Callback<Input>) -> Html {
         return html! {};
     }
     let can_act = shown.offers_moves() && shown.lens.process.is_none();
-    let has_requests = !shown.recording().algorithm().offers().is_empty();
+    let is_compact = shown.view.looks.is_compact;
+    let has_requests = !is_compact && !shown.recording().algorithm().offers().is_empty();
     let hold =
         |holds| shown.is_live().then(|| dispatch.reform(move |_: PointerEvent| PlayMessage::HoldTarget(holds).into()));
     let is_in_settings = shown.open_tool() == Some(Tool::Settings);
@@ -36,7 +37,7 @@ pub(super) fn buttons(shown: &Shown, dispatch: &Callback<Input>) -> Html {
         <fieldset class={classes!("bar-moves", (!can_act).then_some("is-off"))} aria-label="Moves" disabled={!can_act}
             onpointerenter={hold(true)} onpointerleave={hold(false)}>
             if can_act {
-                { fault_button(shown, PlayButton::Crash, dispatch) }
+                { crash_button(shown, dispatch) }
             } else {
                 // Its target could give an answer away.
                 <button type="button" class="wide boxed">{ sized_icon(GlyphKind::Crash, 16, "") }{ "Crash" }</button>
@@ -46,11 +47,11 @@ pub(super) fn buttons(shown: &Shown, dispatch: &Callback<Input>) -> Html {
             </button>
             if has_requests && can_act {
                 <div class="bar-pair">
-                    { request_button(shown, "boxed", dispatch) }
+                    { request_button(shown, dispatch) }
                     if shown.is_live() { { requests_menu(shown, dispatch) } }
                 </div>
             }
-            if !crate::ui::browser::browser::is_embedded() {
+            if !is_compact && !crate::ui::browser::browser::is_embedded() {
                 <button type="button" class="wide boxed" aria-expanded={is_in_settings.to_string()} onclick={on_click_send(dispatch, settings)}>{ "Settings" }</button>
             }
         </fieldset>
@@ -71,31 +72,26 @@ fn on_press(
     if shown.is_live() { press(pressed, dispatch) } else { on_choose(dispatch, choice) }
 }
 
-pub fn fault_button(shown: &Shown, pressed: PlayButton, dispatch: &Callback<Input>) -> Html {
-    let choice = button(shown, pressed);
-    let onclick = choice.as_ref().map(|choice| on_press(shown, pressed, choice, dispatch));
-    let verb = match pressed {
-        PlayButton::CrashOrRestart => "Restart",
-        PlayButton::PartitionOrHeal => "Partition",
-        _ => "Crash",
-    };
+fn crash_button(shown: &Shown, dispatch: &Callback<Input>) -> Html {
+    let choice = button(shown, PlayButton::Crash);
+    let onclick = choice.as_ref().map(|choice| on_press(shown, PlayButton::Crash, choice, dispatch));
 
     // The style sheet makes room for the longest label, so that the buttons stay where they are.
     let names = shown.names().of_first(shown.recording().plan().processes);
     let longest = names.into_iter().max_by_key(String::len).unwrap_or_default();
-    let widest = format!("{verb}\n{longest}");
+    let widest = format!("Crash\n{longest}");
     // A name that is more than a letter or two goes under the verb.
     let class = classes!("wide", "boxed", "play-fault", (longest.len() > 2).then_some("is-stacked"));
     html! {
         <button type="button" {class} aria-disabled={onclick.is_none().then_some("true")} {onclick}>
             { sized_icon(choice.as_ref().map_or(GlyphKind::Crash, |choice| choice.icon), 16, "") }
-            <span data-widest={widest}>{ with_names(shown, choice.as_ref().map_or(verb, |choice| &choice.name)) }</span>
+            <span data-widest={widest}>{ with_names(shown, choice.as_ref().map_or("Crash", |choice| &choice.name)) }</span>
         </button>
     }
 }
 
 /// The main request. If no process accepts it now, a playground sends it as soon as one does.
-pub fn request_button(shown: &Shown, look: &'static str, dispatch: &Callback<Input>) -> Html {
+fn request_button(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let request = button(shown, PlayButton::MainRequest).filter(|_| !is_full(shown));
     let can_wait = shown.is_live() && can_await_request(shown);
     let is_waiting = shown.live.as_ref().is_some_and(|live| live.awaits_request);
@@ -110,7 +106,7 @@ pub fn request_button(shown: &Shown, look: &'static str, dispatch: &Callback<Inp
         None => can_wait.then(|| press(PlayButton::MainRequest, dispatch)),
     };
     html! {
-        <button type="button" class={classes!("wide", "play-request", look)} title={title.to_owned()}
+        <button type="button" class="wide play-request boxed" title={title.to_owned()}
             aria-disabled={onclick.is_none().then_some("true")} {onclick}><span>{ with_names(shown, label) }</span></button>
     }
 }

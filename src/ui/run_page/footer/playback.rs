@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use super::speed_menu::speed_menu;
 use crate::player::Shown;
 use crate::player::message::PlaybackMessage;
 use crate::player::run::policy::Guidance;
@@ -26,6 +27,7 @@ struct State {
     speed: usize,
     /// It's `None` in a lesson or a challenge, which shows every event.
     skips_routine: Option<bool>,
+    is_compact: bool,
 }
 
 pub(super) fn buttons(shown: &Shown, dispatch: &Callback<Input>) -> Html {
@@ -40,6 +42,7 @@ pub(super) fn buttons(shown: &Shown, dispatch: &Callback<Input>) -> Html {
         is_interrupted: pauses_here && !is_playing && !shown.has_goal(),
         speed: shown.view.speed,
         skips_routine: (shown.guide == Guidance::None).then_some(shown.view.skips_routine),
+        is_compact: shown.view.looks.is_compact,
     };
     cached(state, dispatch, draw)
 }
@@ -55,22 +58,29 @@ fn draw(state: &State, dispatch: &Callback<Input>) -> Html {
     let (glyph, play) = if state.is_playing { (GlyphKind::IconPause, "Pause") } else { (GlyphKind::IconPlay, "Play") };
     let choose_speed =
         dispatch.filter_reform(|event: Event| Some(PlaybackMessage::SetSpeed(browser::field_number(&event)?).into()));
+    let skip_routine = html! {
+        if let Some(skips) = state.skips_routine {
+            <label title="Back and Step pass over routine events, such as heartbeats.">
+                <input type="checkbox" checked={skips} onclick={on_click_send(dispatch, PlaybackMessage::SkipRoutine(!skips))} />
+                { "Skip routine" }
+            </label>
+        }
+    };
     html! {
         <div class="bar-playback" role="group" aria-label="Playback">
             { button("Back one step", "Back", GlyphKind::IconPrev, state.is_at_start, PlaybackMessage::Step(-1)) }
             { button(play, play, glyph, state.is_blocked, PlaybackMessage::TogglePlay) }
             { button("Forward one step", "Step", GlyphKind::IconNext, state.is_blocked, PlaybackMessage::Step(1)) }
             { button("Next key step", "Next key step", GlyphKind::IconNextBig, state.is_blocked, PlaybackMessage::NextInteresting) }
-            <select aria-label="Speed" title="Speed" onchange={move |event| _ = choose_speed.emit(event)}>
-                for (index, speed) in SPEEDS.iter().enumerate() {
-                    <option value={index.to_string()} selected={index == state.speed}>{ speed.name }</option>
-                }
-            </select>
-            if let Some(skips) = state.skips_routine {
-                <label title="Back and Step pass over routine events, such as heartbeats.">
-                    <input type="checkbox" checked={skips} onclick={on_click_send(dispatch, PlaybackMessage::SkipRoutine(!skips))} />
-                    { "Skip routine" }
-                </label>
+            if state.is_compact {
+                { speed_menu(state.speed, skip_routine, dispatch) }
+            } else {
+                <select aria-label="Speed" title="Speed" onchange={move |event| _ = choose_speed.emit(event)}>
+                    for (index, speed) in SPEEDS.iter().enumerate() {
+                        <option value={index.to_string()} selected={index == state.speed}>{ speed.name }</option>
+                    }
+                </select>
+                { skip_routine }
             }
         </div>
     }
@@ -90,7 +100,7 @@ pub fn playback_button(
     }
 }
 
-pub fn play_button(is_playing: bool, disabled: bool, dispatch: &Callback<Input>) -> Html {
+fn play_button(is_playing: bool, disabled: bool, dispatch: &Callback<Input>) -> Html {
     let (glyph, label) = if is_playing { (GlyphKind::IconPause, "Pause") } else { (GlyphKind::IconPlay, "Play") };
     playback_button(dispatch, PlaybackMessage::TogglePlay, "go boxed", label, disabled, glyph)
 }

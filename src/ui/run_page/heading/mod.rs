@@ -54,7 +54,8 @@ pub fn heading_under(title: Html, shown: &Shown, heading: &Heading, dispatch: &C
         <div id={HEADING_ID} class={classes!("ask", heading.brief.map(|_| "is-brief"))}>
             { title }
             <div class="sentence">
-                <h1 class={heading.is_resting.then_some("is-resting")}>
+                // The page around a compact player has headings of its own.
+                <h1 class={heading.is_resting.then_some("is-resting")} role={shown.view.looks.is_compact.then_some("none")}>
                     if let Some(is_correct) = heading.verdict {
                         <span class={if is_correct { "verdict is-correct" } else { "verdict" }}>{ heading.verdict_text() }</span>{ " " }
                     }
@@ -69,7 +70,7 @@ pub fn heading_under(title: Html, shown: &Shown, heading: &Heading, dispatch: &C
 
 /// A text with the names of processes in bold, and with the glossary's terms explained.
 fn with_terms(shown: &Shown, text: &str, dispatch: &Callback<Input>) -> Html {
-    let tools = tools::watching().filter(|_| shown.view.presenting.is_none());
+    let tools = tools::watching().filter(|_| shown.view.presenting.is_none() && !shown.view.looks.is_compact);
     let terms = tools.map(|tools| (tools.glossary_terms)(shown, text, dispatch)).unwrap_or_default();
     marked(&shown.bold_names(), text, &terms, None)
 }

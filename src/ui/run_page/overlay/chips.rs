@@ -33,7 +33,10 @@ pub fn chip_bar(player: &Player, dispatch: &Callback<Input>) -> Html {
     if sees_all && player.recording().plan().recorded.is_none() {
         chips.extend(fault_chips(player));
     }
-    chips.extend(setting_chips(player.calm_run()));
+    // Without Settings, there would be no way to turn these on again.
+    if !player.view.looks.is_compact {
+        chips.extend(setting_chips(player.calm_run()));
+    }
     // This one can't end anything, so it's the first to be folded away.
     if sees_all {
         chips.extend(assumption_chip(player));

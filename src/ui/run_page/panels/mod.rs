@@ -97,7 +97,7 @@ pub fn result(app: &App, dispatch: &Callback<Input>) -> Option<Html> {
         Panel::Check => ("Find a bug (model checking)", hidden.unwrap_or_else(|| check::panel(session, dispatch))),
         Panel::Sweep => ("Many seeds", hidden.unwrap_or_else(|| sweep::panel(session, dispatch))),
         Panel::History => {
-            let canvas_inputs = (&app.session, &app.palette.colours);
+            let canvas_inputs = (&app.session, &app.stage.palette.colours);
             ("Client history", hidden.unwrap_or_else(|| history::panel(session, canvas_inputs, dispatch)))
         }
         _ => return None,

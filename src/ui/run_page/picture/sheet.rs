@@ -43,6 +43,8 @@ const LANE_MARGIN: f32 = 32.0;
 /// Beside the drawer and the network, a live table leaves this many pixels to the picture and its discs, within these shares of the width.
 const WIDTH_BESIDE_TABLE: f32 = 640.0;
 const TABLE_SHARES: (f32, f32) = (0.36, 0.5);
+/// On a phone, a compact player's picture that is lower than this has no room for the table, px.
+const MIN_HEIGHT_WITH_TABLE: f32 = 420.0;
 
 /// Id of the element that describes the picture for screen readers.
 pub const DESCRIPTION_ID: &str = "run-so-far";
@@ -217,6 +219,7 @@ impl PictureCanvas {
         // The cards come with the tools.
         options.has_card = tools::loaded().is_some() && full_session.visible().has_card();
         options.hides_table |= options.has_card;
+        options.hides_table |= shown.view.looks.is_compact && screen == Screen::Phone && size.1 < MIN_HEIGHT_WITH_TABLE;
         if let Some(tools) = tools::loaded().filter(|_| full_session.is_watched()) {
             (tools.mark_program_events)(shown, &mut options);
         }

@@ -25,6 +25,8 @@ pub struct Live {
     pub held_target: Option<ProcessId>,
     /// Whether the recording ends at the live edge, the furthest moment that was shown. Other views record ahead.
     pub ends_at_edge: bool,
+    /// Events that the Timeline keeps in view while the playhead is on the last of them.
+    pub first_view: Vec<u32>,
 }
 
 /// A sentence about one event, which stays in the headline until what it describes has changed.

@@ -52,6 +52,8 @@ pub struct ViewOptions {
     pub touched: bool,
     /// Whether the page is a frame that has only pictures, and no switches.
     pub is_bare_frame: bool,
+    /// Whether the run is in a compact player, which has no settings, tools, or panels.
+    pub is_compact: bool,
 }
 
 impl ViewOptions {

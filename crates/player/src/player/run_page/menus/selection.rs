@@ -108,7 +108,8 @@ fn process_menu(shown: &Shown, process: ProcessId) -> SelectionMenu {
     let see_as = MenuChoice::new(format!("Show only what {who} knows"), GlyphKind::IconEye, see_as);
     let mut requests = if status == ProcessStatus::Up { request_choices(shown, process) } else { Vec::new() };
     requests.retain(|request| faults.iter().all(|fault| fault.message != request.message));
-    let groups = [requests, faults, vec![more_faults(shown), with_shortcut(see_as, "Shift+e")]];
+    let views = more_faults(shown).into_iter().chain([with_shortcut(see_as, "Shift+e")]);
+    let groups = [requests, faults, views.collect()];
     SelectionMenu {
         name: who.to_string(),
         description: world.role(process).map_or(String::new(), |role| role.name.to_owned()),
@@ -116,10 +117,12 @@ fn process_menu(shown: &Shown, process: ProcessId) -> SelectionMenu {
     }
 }
 
-fn more_faults(shown: &Shown) -> MenuChoice {
+/// The choice that opens the panel of faults, which a compact player doesn't have.
+fn more_faults(shown: &Shown) -> Option<MenuChoice> {
     let more = MenuChoice::new("More faults…".to_owned(), GlyphKind::Bolt, PanelMessage::Show(Panel::Interfere).into());
     // In a presentation, the period blanks the screen.
-    with_shortcut(more, if shown.view.presenting.is_some() { "" } else { "." })
+    let more = with_shortcut(more, if shown.view.presenting.is_some() { "" } else { "." });
+    (!shown.view.looks.is_compact).then_some(more)
 }
 
 fn heal_all(shown: &Shown) -> Option<MenuChoice> {
@@ -259,7 +262,7 @@ fn message_menu(shown: &Shown, serial: u32) -> Option<SelectionMenu> {
     ];
     let group = [with_shortcut(deliver, "Enter")].into_iter().chain(delay).chain(faults);
     let group = group.filter(|choice| choice.refusal.is_none()).collect::<Vec<_>>();
-    let more = if earlier.is_none() { vec![more_faults(shown)] } else { Vec::new() };
+    let more = more_faults(shown).filter(|_| earlier.is_none()).into_iter().collect();
     (!group.is_empty()).then(|| SelectionMenu {
         name: format!("{} to {}", shown.names().of(message.from), shown.names().of(message.to)),
         description: sentence::message_title(shown.recording(), row),

@@ -40,6 +40,8 @@ pub struct OwnerMarks {
 pub fn picture_options(player: &Player, screen: Screen, marks: OwnerMarks) -> RunOptions {
     let (shown, hides_landmarks) = (player.calm_run(), marks.hides_landmarks);
     let mut options = RunOptions { pinned_lanes: player.pins.lanes.clone(), ..marked_options(shown, screen, marks) };
+    // A compact player has no panel for the rest of the legend.
+    options.is_exported = shown.view.looks.is_compact;
     if player.is_watched() && shown.lens.viewpoint().is_none() {
         if !hides_landmarks {
             options.landmarks = landmarks_at(shown, shown.playback.event);
@@ -86,6 +88,9 @@ pub fn add_watch_marks(shown: &Shown, options: &mut RunOptions) {
         matches!(shown.selection.selection, Selection::Process(_) | Selection::Message(_) | Selection::Link(..));
     options.preview = shown.selection.previewed_fault.clone().filter(|_| has_menu);
     options.kept_in_view.extend(cause_and_effect(shown));
+    if let Some(live) = shown.live.as_ref().filter(|live| live.first_view.last() == Some(&shown.playback.event)) {
+        options.kept_in_view.extend(live.first_view.iter().copied());
+    }
     if shown.is_live() {
         options.told_process = told(shown).and_then(|told| told.process);
         options.motion = motion(shown);

@@ -174,7 +174,7 @@ fn label_of(shown: &Shown, row: &EventRow) -> EventLabel {
 }
 
 /// Stops the clock for as long as it takes to read the headline.
-pub(super) fn hold(player: &mut Player) {
+pub(crate) fn hold(player: &mut Player) {
     if told(player).is_some_and(|told| told.subject == Subject::Period) {
         return;
     }

@@ -8,7 +8,7 @@ pub mod buttons;
 pub mod clock;
 pub mod experiment;
 pub mod headline;
-mod open;
+pub(crate) mod open;
 pub mod pace;
 pub mod scrubber;
 #[cfg(test)]

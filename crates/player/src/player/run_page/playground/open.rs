@@ -12,7 +12,7 @@ use crate::player::state::live::Live;
 use crate::sim::Plan;
 use crate::trace::BranchTree;
 
-const TITLE: &str = "Playground";
+pub(crate) const TITLE: &str = "Playground";
 const NO_ALGORITHM: &str = "A recorded run has no algorithm to simulate, so you can't open it in the playground.";
 
 /// Opens the playground of the algorithm with this id, or of the one that is shown.

@@ -1,6 +1,5 @@
 //! How fast the clock runs: the speeds on offer, how long it holds, and how it hurries through a gap.
 
-use crate::model::words::with_commas;
 use crate::sim::play::typical_delay;
 
 use super::experiment;
@@ -121,14 +120,6 @@ fn distance(recording: &Recording, (from, to): (u32, u32), min_gap: u64) -> u64 
 pub(super) fn min_gap(shown: &Shown) -> u64 {
     let moves_by_steps = !shown.is_live() && chosen_percent(shown).is_some();
     if moves_by_steps { usual_speed(shown.recording()) * MIN_STEP_MICROS / SECOND } else { 0 }
-}
-
-pub fn speed_text(speed: u64) -> String {
-    match speed {
-        ..SECOND => format!("{}× slower", with_commas(SECOND / speed.max(1))),
-        SECOND => "Real time".to_owned(),
-        _ => format!("{}× faster", speed / SECOND),
-    }
 }
 
 /// How long the clock holds for this headline, in real microseconds.
