@@ -4,8 +4,8 @@
 interface OrreryProgram {
   default(options: { module_or_path: string | BufferSource | WebAssembly.Module }): Promise<{ memory: WebAssembly.Memory }>;
   loadTools(): Promise<unknown>;
-  loadFigures(algorithm: string): Promise<void>;
-  callFigure(canvas: HTMLCanvasElement, call: string): string;
+  loadFigures(algorithm: string, needsEverything: boolean): Promise<void>;
+  callFigure(host: HTMLElement, call: string): void;
   sweepPrepare(...job: unknown[]): boolean;
   taskPrepare(...job: unknown[]): boolean;
 }
@@ -54,26 +54,9 @@ declare var orreryFigures: {
   setUp(page: HTMLElement): void;
   show(figure: Element, index: number): void;
   currentStep(figure: Element): number;
-  stepAt(figure: Element, target: Element): number;
-  takeOver(figure: Element): void;
-  mark(figure: Element, index: number, isPlaying: boolean): void;
-  announce(figure: Element, index: number): void;
 };
 declare var orreryLiveFigures: { setUp(page: HTMLElement): void };
 declare var orreryGuideProgram: { isWanted(): boolean; load(root: string, algorithm: string): Promise<OrreryProgram> };
-/** `Status` in `crates/player/src/demo/figure/mod.rs`. */
-interface FigureStatus {
-  event: number;
-  first: number;
-  last: number;
-  stepsDone: number;
-  panel: number;
-  isPlaying: boolean;
-  time: string;
-  news: string | null;
-  menu: { offers: { label: string; choice: unknown }[]; omitted: number };
-  link: string;
-}
 declare var orreryVerbatim: { mark(page: HTMLElement): void };
 declare var orreryRoute: { setUp(route: Element): void; mark(section: string, isDone: boolean): void };
 declare var orreryGallery: { setUp(gallery: Element): void };

@@ -1,39 +1,47 @@
-//! The calls through which a guide's script, `static/guides/live.js`, brings its figures to life.
+//! The calls through which a guide's script, `static/guides/live.js`, puts a compact player on a figure.
 
 use std::cell::{Cell, RefCell};
 
-use crate::model::late_code::Slot;
-use crate::scene::run_view::options::Screen;
 use serde::Deserialize;
 use wasm_bindgen::prelude::*;
-use web_sys::HtmlCanvasElement;
+use web_sys::{Element, ShadowRootInit, ShadowRootMode};
+use yew::AppHandle;
 
-use super::browser::browser;
-use super::canvas::colours::CanvasColours;
-use super::canvas::surface::Surface;
-use super::parts;
-use crate::demo::figure::spec::FigureSpec;
-use crate::demo::figure::{LiveFigure, Request};
-use crate::scene::draw::theme::{Theme, Tone};
+use super::browser::embedded::embedded_text;
+use super::browser::{browser, sheets};
+use super::run_page::compact::{CompactPlayer, Props, session_of};
+use super::{parts, tools};
+use crate::demo::figure::spec::{FigureSpec, FigureText};
+use crate::demo::figure::{figure_player, go_to};
+use crate::model::late_code::Slot;
 
-type Handler = fn(&HtmlCanvasElement, &str) -> Result<String, String>;
+type Handler = fn(&Element, &str) -> Result<(), JsValue>;
 
 /// One call of the script.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
 struct Call {
-    /// Only the first call for a canvas has this.
-    spec: Option<FigureSpec>,
-    request: Request,
-    theme: String,
-    is_narrow: bool,
+    /// Only the first call for an element has this.
+    figure: Option<NewFigure>,
+    is_suspended: bool,
+    pointed_name: String,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct NewFigure {
+    spec: FigureSpec,
+    text: FigureText,
+    title: String,
+    app_address: String,
+    /// The event at which it opens paused. Without one, it plays from its start.
+    paused_at: Option<u32>,
 }
 
 struct Mounted {
-    canvas: HtmlCanvasElement,
-    surface: Surface,
-    palette: CanvasColours,
-    figure: LiveFigure,
+    host: Element,
+    props: Props,
+    player: AppHandle<CompactPlayer>,
 }
 
 thread_local! {
@@ -43,43 +51,65 @@ thread_local! {
 
 /// Enables the figures. Only a split point may call this.
 pub fn install() {
-    crate::player::tools::enable_links();
+    // A guide lacks the style sheets that the app's page links to, and its own text must not get any of the app's.
+    sheets::keep_from_page();
+    sheets::adopt_styles(embedded_text!("static/tokens.css"));
+    sheets::adopt_styles(embedded_text!("static/app.css"));
+    sheets::adopt_styles(embedded_text!("static/output.css"));
+    sheets::adopt_styles(embedded_text!("static/run-page.css"));
+    sheets::adopt_styles(embedded_text!("static/bar.css"));
+    sheets::adopt_styles(embedded_text!("static/compact.css"));
+    tools::install_watching();
     HANDLER.install(Some(handle));
 }
 
-/// Loads what the figures of this algorithm need.
+/// Loads what the figures of this algorithm need. Some copies of the site have the algorithms only all together.
 #[wasm_bindgen(js_name = loadFigures)]
-pub async fn load_figures(algorithm: String) -> Result<(), JsValue> {
+pub async fn load_figures(algorithm: String, needs_everything: bool) -> Result<(), JsValue> {
     super::use_edited_texts().await?;
-    parts::load_for_figures(algorithm).await.map_err(JsValue::from)
+    parts::load_for_figures(algorithm, needs_everything).await.map_err(JsValue::from)
 }
 
-/// Passes a request to the figure on this canvas, paints it, and returns its status. Both are JSON.
+/// Puts a player into this element's shadow root, or tells the one that is there what has changed. The call is JSON.
 #[wasm_bindgen(js_name = callFigure)]
-pub fn call_figure(canvas: &HtmlCanvasElement, call: &str) -> Result<String, JsValue> {
-    let handle = HANDLER.get().ok_or("await loadFigures first")?;
-    Ok(handle(canvas, call)?)
+pub fn call_figure(host: &Element, call: &str) -> Result<(), JsValue> {
+    HANDLER.get().ok_or("await loadFigures first")?(host, call)
 }
 
-fn handle(canvas: &HtmlCanvasElement, call: &str) -> Result<String, String> {
+fn handle(host: &Element, call: &str) -> Result<(), JsValue> {
     let call: Call = serde_json::from_str(call).map_err(|error| error.to_string())?;
-    let theme = Theme::named(&call.theme).unwrap_or_default();
     MOUNTED.with_borrow_mut(|all| {
-        if let Some(spec) = call.spec {
-            let figure = LiveFigure::new(spec).map_err(|error| error.to_string())?;
-            let surface = Surface::new(canvas.clone()).ok_or("the browser didn't provide a canvas")?;
-            all.push(Mounted { canvas: canvas.clone(), surface, palette: CanvasColours::new(theme), figure });
+        if let Some(figure) = call.figure {
+            all.push(mount(host, figure)?);
         }
-        let mounted = all.iter_mut().find(|mounted| mounted.canvas == *canvas).ok_or("this canvas has no figure")?;
-        let status = mounted.figure.handle(call.request);
-
-        // The page scales the canvas as it does the still picture, so it needs that many more pixels.
-        let list = mounted.figure.draw(if call.is_narrow { Screen::Phone } else { Screen::Laptop }).clone();
-        let zoom = f64::from((mounted.surface.size().0 / list.width.max(1.0)).clamp(0.5, 2.0));
-        mounted.palette.set_theme(theme);
-        let ratio = zoom * browser::pixel_ratio();
-        let size = (list.width, list.height);
-        mounted.surface.show(list, &mounted.palette.colours, Tone::Canvas, ratio);
-        serde_json::to_string(&(status, size)).map_err(|error| error.to_string())
+        let mounted = all.iter_mut().find(|mounted| mounted.host == *host).ok_or("this element has no figure")?;
+        let pointed_name = call.pointed_name.into();
+        mounted.player.update(Props { is_suspended: call.is_suspended, pointed_name, ..mounted.props.clone() });
+        Ok(())
     })
+}
+
+fn mount(host: &Element, figure: NewFigure) -> Result<Mounted, JsValue> {
+    let mut player = figure_player(figure.spec, &figure.text).map_err(|error| error.to_string())?;
+    match figure.paused_at {
+        Some(event) => go_to(&mut player, event),
+        // The reader has had the caption in view already, so the start needs no hold.
+        None => player.playback.playing = true,
+    }
+
+    let shadow = host.attach_shadow(&ShadowRootInit::new(ShadowRootMode::Open))?;
+    sheets::share_with(shadow.clone().into())?;
+    let root = browser::document().ok_or("there is no page")?.create_element("div")?;
+    shadow.append_child(&root)?;
+    let props = Props {
+        session: session_of(player),
+        name: figure.title.clone().into(),
+        title: figure.title.into(),
+        theme: None,
+        is_suspended: true,
+        pointed_name: "".into(),
+        app_address: figure.app_address.into(),
+    };
+    let player = yew::Renderer::<CompactPlayer>::with_root_and_props(root, props.clone()).render();
+    Ok(Mounted { host: host.clone(), props, player })
 }

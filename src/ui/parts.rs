@@ -72,9 +72,9 @@ pub async fn load_for_link(algorithm: String) -> Option<()> {
 }
 
 /// Loads what it takes to play a guide's figures of this algorithm.
-pub async fn load_for_figures(algorithm: String) -> Result<(), &'static str> {
+pub async fn load_for_figures(algorithm: String, needs_everything: bool) -> Result<(), &'static str> {
     let load_algorithm = split::figures().await.map_err(|_| NOT_LOADED)?;
-    if is_complete() || load_algorithm(algorithm).await.is_ok() {
+    if is_complete() || !needs_everything && load_algorithm(algorithm).await.is_ok() {
         return Ok(());
     }
     // The copy that is stored for offline use has the algorithms only in one file.
@@ -130,7 +130,7 @@ mod split {
         Ok(|id| Box::pin(async move { load_algorithm(&id).await }))
     }
 
-    /// Like `watch`, but for a guide, which needs neither the run page nor its styles.
+    /// Like `watch`, but for a guide, which also needs the styles that the app's page links to.
     #[cfg(feature = "parts")]
     #[wasm_split(figures, fallible)]
     pub fn figures() -> Result<fn(String) -> Loading, SplitLoaderError> {

@@ -46,7 +46,7 @@ globalThis.orreryFigures = (() => {
   function stepAt(/** @type {Element} */ figure, /** @type {Element} */ target) {
     const marker = target.closest(".marker");
     if (marker) return [...(marker.closest(".picture")?.querySelectorAll(".marker") ?? [])].indexOf(marker);
-    return target.closest("a, canvas") ? -1 : stepsOf(figure).findIndex((step) => step.contains(target));
+    return target.closest("a") ? -1 : stepsOf(figure).findIndex((step) => step.contains(target));
   }
 
   /** Makes the steps' numbers into buttons. */
@@ -56,18 +56,6 @@ globalThis.orreryFigures = (() => {
       button.setAttribute("aria-label", `Show step ${number.textContent}`);
       number.replaceWith(button);
     }
-  }
-
-  /** Prepares a figure for `live.js`, which handles its clicks from then on. */
-  function takeOver(/** @type {Element} */ figure) {
-    setPlaying(figure, false);
-    addButtons(figure);
-    figure.querySelector("[data-do=start]")?.setAttribute("aria-disabled", "false");
-  }
-
-  function mark(/** @type {Element} */ figure, /** @type {number} */ index, /** @type {boolean} */ isPlaying) {
-    markStep(figure, index);
-    setPlaying(figure, isPlaying);
   }
 
   const textOf = (/** @type {Element} */ step) => step.querySelector("p")?.textContent ?? "";
@@ -93,7 +81,7 @@ globalThis.orreryFigures = (() => {
 
   function click(/** @type {Element} */ figure, /** @type {Element} */ target) {
     const [action, current] = [target.closest("[data-do]")?.getAttribute("data-do"), currentStep(figure)];
-    if (figure.classList.contains("alive") || !figure.querySelector(".layer")) return;
+    if (action === "live" || !figure.querySelector(".layer")) return;
     if (action === "play" && figure.classList.contains("playing")) setPlaying(figure, false);
     else if (action === "play") playFrom(figure, (current + 1) % stepsOf(figure).length);
     else if (action === "start") goTo(figure, 0);
@@ -131,5 +119,5 @@ globalThis.orreryFigures = (() => {
     });
   }
 
-  return { setUp, show, currentStep, stepAt, takeOver, mark, announce };
+  return { setUp, show, currentStep };
 })();

@@ -87,8 +87,8 @@ globalThis.orreryGuidePage = (() => {
     figures.forEach((figure, index) => orreryFigures.show(figure, history.state?.steps?.[index]));
     const folds = [...page.querySelectorAll(".fold")];
     folds.forEach((fold, index) => history.state?.folds?.[index] && fold.setAttribute("open", ""));
-    page.addEventListener("click", ({ target }) => {
-      if (!(target instanceof Element) || !target.closest("a")) return;
+    page.addEventListener("click", (event) => {
+      if (!event.composedPath().some((target) => target instanceof Element && target.localName === "a")) return;
       const unfolded = folds.map((fold) => fold.hasAttribute("open"));
       history.replaceState({ ...history.state, steps: figures.map(orreryFigures.currentStep), folds: unfolded, top: scrollY }, "");
     });

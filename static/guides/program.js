@@ -6,8 +6,6 @@ globalThis.orreryGuideProgram = (() => {
   let started;
   /** The single file and the copy for offline use have all algorithms in one part. */
   let needsEverything = false;
-  /** @type {CSSStyleSheet[] | undefined} The style sheets that the guide had adopted before the program came. */
-  let ownStyles;
 
   /** `xtask/site/guides.js` names the files of the page's first figure. They're only a hint, because a cached guide may be outdated. */
   const hint = document.querySelector('meta[name="orrery:figure"]');
@@ -79,18 +77,10 @@ globalThis.orreryGuideProgram = (() => {
     return started;
   }
 
-  /**
-   * The app's tools come with the part that has all algorithms, and their last step is to give the page the app's styles.
-   * This takes those back before the next frame, so a guide is only ever drawn with its own.
-   */
-  const withoutAppStyles = (/** @type {Promise<unknown>} */ loading) => loading.finally(() => (document.adoptedStyleSheets = ownStyles ?? []));
-
   /** The program, with everything that the figures of this algorithm need. */
   async function load(/** @type {string} */ root, /** @type {string} */ algorithm) {
-    ownStyles ??= [...document.adoptedStyleSheets];
     const program = await start(root);
-    if (needsEverything) await withoutAppStyles(program.loadTools());
-    await withoutAppStyles(program.loadFigures(algorithm));
+    await program.loadFigures(algorithm, needsEverything);
     return program;
   }
 

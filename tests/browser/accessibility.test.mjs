@@ -8,7 +8,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { OPENING, TOP, axe, dropFiles, goTo, open, openTool, orrery, painted, press, ready, start } from "./harness.mjs";
+import { OPENING, TOP, axe, dropFiles, goTo, open, openTool, orrery, painted, press, ready, reloadedBy, start } from "./harness.mjs";
 import { playgroundPath } from "./live.mjs";
 
 let site;
@@ -119,7 +119,7 @@ const TOURS = {
   "the home page and the playground": [
     { path: "/" },
     ["the home page", region("A live Raft cluster")],
-    ["a playground", ".is-playground .bar", follow("Open in the playground"), click(/^Crash/), clickOn('[aria-label="More requests"]')],
+    ["a playground", ".is-playground .bar", (page) => reloadedBy(page, () => follow("Open in the playground")(page)), click(/^Crash/), clickOn('[aria-label="More requests"]')],
     ["the list of stories", 'role=list[name="Stories"]', keys("Escape"), clickOn(".bar-stories summary")],
     ["an algorithm's scenarios", ".scenario-lists svg.thumbnail", click(/^Browse all stories/)],
     ["an algorithm's code", "text=Step through the code", follow("Code")],

@@ -138,7 +138,7 @@ async function links(site) {
   return rows;
 }
 
-/** From opening a guide until its text is painted, and until the clock of its first figure has advanced. */
+/** From opening a guide until its text is painted, and until the picture of its first figure has changed. */
 async function figures({ browser }) {
   const { origin, close } = await serve(DIST, { compressed: true });
   const rows = [];
@@ -152,10 +152,10 @@ async function figures({ browser }) {
       await session.send("Network.enable");
       await session.send("Network.emulateNetworkConditions", NETWORK);
       await page.addInitScript(() => {
-        const times = new Set();
+        const pictures = new Set();
         const look = () => {
-          times.add(document.querySelector("#opening.playing .clock")?.textContent);
-          if (times.size < 3) return requestAnimationFrame(look);
+          pictures.add(document.querySelector("#opening .player")?.shadowRoot?.querySelector("canvas")?.toDataURL());
+          if (pictures.size < 3) return requestAnimationFrame(look);
           globalThis.benchResult = { text: performance.getEntriesByName("first-contentful-paint")[0].startTime, moves: performance.now() };
         };
         look();

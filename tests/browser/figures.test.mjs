@@ -1,8 +1,8 @@
-// A guide's figures come alive in place: they play when they scroll into view, and the reader can scrub, break, and reset them.
+// A guide's figures come alive in place: each gets the compact player, which starts when it scrolls into view.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { axe, onDisk, open, orrery, ready, start, until } from "./harness.mjs";
+import { axe, onDisk, open, orrery, overflow, reloadedBy, start, until } from "./harness.mjs";
 
 const GUIDE = "/guides/two-phase-commit/";
 
@@ -11,7 +11,10 @@ before(async () => (site = await start()));
 after(() => site?.close());
 
 const button = (figure, name) => figure.getByRole("button", { name, exact: true });
-const eventOf = (figure) => figure.getByRole("slider").evaluate((slider) => slider.valueAsNumber);
+const steps = (figure) => figure.getByRole("list", { name: "Key steps" }).getByRole("button");
+const sentence = (figure) => figure.locator(".ask h1").innerText();
+/** How many events the figure has played. */
+const eventOf = (figure) => figure.locator("progress").evaluateAll((bars) => bars.reduce((sum, bar) => sum + bar.value, 0));
 const pixels = (figure) => figure.locator("canvas").evaluate((canvas) => canvas.toDataURL());
 
 /** Opens a guide in a browser that allows motion and doesn't ask to save data. */
@@ -28,12 +31,12 @@ async function visit(t, path, options = {}, where = site) {
   return page;
 }
 
-/** The guide's first figure, alive and paused at its start. */
+/** The guide's first figure, alive and paused at its first step. */
 async function pausedFigure(t, options) {
   const page = await visit(t, `${GUIDE}#figure-1`, options);
-  await page.locator("#figure-1.alive").waitFor();
   const figure = page.locator("#figure-1");
-  await button(figure, "Reset to the start").click();
+  await steps(figure).first().click();
+  await figure.locator(".player").getByRole("button", { name: "Play", exact: true }).waitFor();
   return { page, figure };
 }
 
@@ -50,70 +53,107 @@ test("the text comes first, nothing shifts when the opening starts to move, and 
 
   release();
   const opening = page.locator("#opening");
-  await page.locator("#opening.playing").waitFor();
+  await button(opening, "Pause").waitFor();
   const [event, picture] = [await eventOf(opening), await pixels(opening)];
   await until(async () => assert.ok((await eventOf(opening)) > event));
   assert.notEqual(await pixels(opening), picture);
   assert.deepEqual(await places(), still);
   assert.deepEqual(await axe(page), []);
+  assert.equal(await page.evaluate(() => document.adoptedStyleSheets.length), 0, "the app's styles are in the guide");
 
   // The opening stays where it is while another figure takes two steps.
   const second = page.locator("#figure-2");
   await second.evaluate((figure) => figure.scrollIntoView());
-  await page.locator("#figure-2.playing").waitFor();
+  await second.locator(".player").getByRole("button", { name: "Pause" }).waitFor();
   const [left, first] = [await eventOf(opening), await eventOf(second)];
   await until(async () => assert.ok((await eventOf(second)) > first + 1));
   assert.equal(await eventOf(opening), left);
-  assert.equal(await page.locator(".changed").count(), 0);
 });
 
-test("by keyboard, a reader scrubs, drops a message, resets the figure, and opens a changed run in the app", async (t) => {
+test("by keyboard, a reader steps to the caption, drops a message, undoes that, and continues a changed run in the playground", async (t) => {
   const { page, figure } = await pausedFigure(t);
-  const [start, atStart] = [await eventOf(figure), await pixels(figure)];
-  await button(figure, "Forward one step").press("Enter");
-  assert.match(await figure.locator(".steps [aria-current] p").textContent(), /sends PREPARE/);
-  await figure.getByRole("slider").press("End");
-  assert.match(await figure.locator(".steps [aria-current] p").textContent(), /decides to abort/);
+  const written = await figure.locator(".steps p").allTextContents();
+  assert.deepEqual(await steps(figure).locator(".stop-label").allInnerTexts(), written, "the track has every step in full");
+  assert.match(await sentence(figure), /sends PREPARE/);
+  await steps(figure).last().press("Enter");
+  const caption = await figure.locator("figcaption").textContent();
+  await until(async () => assert.equal(`Figure 1 ${await sentence(figure)}`, caption));
+  const end = await eventOf(figure);
+  await page.keyboard.press("ArrowLeft");
+  await until(async () => assert.equal(await eventOf(figure), end - 1));
 
   const dropPrepare = async () => {
-    await button(figure, "Reset to the start").press("Enter");
-    await button(figure, "Forward one step").press("Enter");
-    await figure.locator("summary").press("Enter");
-    await button(figure, "Drop PREPARE from A to C").press("Enter");
-    await figure.getByRole("status").filter({ hasText: /PREPARE/ }).first().waitFor();
-    assert.equal(await figure.locator(".steps").isVisible(), false, "the written steps no longer apply");
+    await steps(figure).first().press("Enter");
+    await button(figure, "Play").waitFor();
+    await figure.locator("[id^=mark-message]").first().press("Enter");
+    await figure.getByRole("dialog").getByRole("button", { name: /^Drop/ }).press("Enter");
+    await steps(figure).filter({ hasText: /You drop PREPARE/ }).waitFor();
+    assert.equal(await steps(figure).filter({ hasText: written.at(-1) }).count(), 0, "the written steps no longer apply");
   };
   await dropPrepare();
-  await button(figure, "Reset to the start").press("Enter");
-  assert.deepEqual([await eventOf(figure), await pixels(figure)], [start, atStart]);
-  assert.equal(await figure.locator(".steps").isVisible(), true);
+  await button(figure, "Undo").press("Enter");
+  await until(async () => assert.deepEqual(await steps(figure).locator(".stop-label").allInnerTexts(), written));
 
   await dropPrepare();
-  await figure.getByRole("link", { name: "Open full screen" }).press("Enter");
-  await ready(page);
+  await steps(figure).first().press("Enter");
+  await button(figure, "Play").waitFor();
+  const table = await figure.getByRole("table", { name: "State of the processes" }).locator("td:nth-child(2)").allTextContents();
+  await reloadedBy(page, () => figure.getByRole("link", { name: "Open in the playground" }).press("Enter"));
+  await page.locator(".is-playground .bar").waitFor();
   assert.match(JSON.stringify(await orrery(page, "scenario")), /"decisions":\[\{/);
+  assert.deepEqual(await page.getByRole("table", { name: "State of the processes" }).locator("td:nth-child(2)").allTextContents(), table);
+  await page.getByRole("button", { name: "Timeline", pressed: true }).waitFor();
 });
 
-test("on a phone, a tap on a process only offers to crash it", async (t) => {
-  const { figure } = await pausedFigure(t, { width: 390, height: 844 });
-  const box = await figure.locator(".narrow svg text").getByText("B", { exact: true }).first().boundingBox();
-  const canvas = await figure.locator("canvas").boundingBox();
-  await figure.locator("canvas").click({ position: { x: box.x + box.width / 2 - canvas.x, y: box.y + box.height / 2 - canvas.y } });
-  await button(figure, "Crash B").waitFor();
-  assert.equal(await figure.locator(".news").textContent(), "");
-  await button(figure, "Crash B").click();
-  await until(async () => assert.match(await figure.locator(".news").textContent(), /^You crash B/));
+test("on a phone, a tap on a process only opens its card", async (t) => {
+  const { page, figure } = await pausedFigure(t, { width: 390, height: 844 });
+  const disc = figure.locator("#mark-process-1");
+  await disc.scrollIntoViewIfNeeded();
+  const box = await disc.boundingBox();
+  await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
+  const crash = figure.getByRole("dialog").getByRole("button", { name: /^Crash B/ });
+  await crash.waitFor();
+  assert.equal(await button(figure, "Undo").count(), 0);
+  await crash.click();
+  await steps(figure).filter({ hasText: "You crash B" }).waitFor();
+  assert.equal(await overflow(page), 0);
+});
+
+test("two figures keep their cards and their clocks apart", async (t) => {
+  const { page, figure } = await pausedFigure(t);
+  const opening = page.locator("#opening");
+  await opening.evaluate((figure) => figure.scrollIntoView());
+  await opening.locator("#mark-process-2").press("Enter");
+  await opening.locator("[role=dialog]:focus").waitFor();
+  await button(opening, "Vector").click();
+  await opening.getByRole("button", { name: "Vector", pressed: true }).waitFor();
+  assert.equal(await figure.getByRole("dialog").count(), 0);
+  assert.equal(await figure.getByRole("button", { name: "None", pressed: true }).count(), 1);
+});
+
+test("a figure's panels stay, and its player opens under them on request", async (t) => {
+  const page = await visit(t, "/guides/paxos/#figure-3");
+  const figure = page.locator("#figure-3");
+  await button(figure, "Play this run").press("Enter");
+  await figure.locator(".is-compact:focus").waitFor();
+  await until(async () => assert.match(await steps(figure).first().getAttribute("aria-current") ?? "", /step/));
+  const [panel, player] = [await figure.locator(".tables").boundingBox(), await figure.locator(".player").boundingBox()];
+  assert.ok((await figure.locator(".tables .picture").isVisible()) && panel.y + panel.height <= player.y);
 });
 
 test("pointing at a name in the text highlights it in the figure", async (t) => {
   const { page, figure } = await pausedFigure(t);
-  await figure.getByRole("slider").press("End");
+  // The tools draw the Timeline in their own way, so they have to be there first.
+  await button(figure, "Split…").click();
+  await button(figure, "Cancel").click();
+  await page.mouse.move(0, 0);
   const plain = await pixels(figure);
-  for (const name of [".process", "[data-message]"]) {
-    await figure.locator(`.steps ${name}`).first().hover();
-    assert.notEqual(await pixels(figure), plain, name);
-    await page.mouse.move(0, 0);
-    assert.equal(await pixels(figure), plain, name);
+  for (const name of ["p .process", "p [data-message=PREPARE]"]) {
+    const word = page.locator(`main ${name}`).filter({ visible: true }).first();
+    await word.dispatchEvent("pointerover");
+    await until(async () => assert.notEqual(await pixels(figure), plain, name));
+    await word.dispatchEvent("pointerout");
+    await until(async () => assert.equal(await pixels(figure), plain, name));
   }
 });
 
@@ -138,13 +178,16 @@ test("a guide asks for each file of its opening once, before its own styles have
   const visiting = visit(t, GUIDE, { prepare });
   await until(() => assert.deepEqual(parts(), needed));
   release();
-  await (await visiting).locator("#opening.playing").waitFor();
+  await button((await visiting).locator("#opening"), "Pause").waitFor();
   assert.deepEqual(parts(), needed);
 });
 
 test("the figures of a program and of a built-in algorithm come alive in the single file", async (t) => {
   for (const id of ["retry-storm", "paxos"]) {
     const page = await visit(t, `/?guide=${id}/`, {}, onDisk(site.browser));
-    await page.locator("#opening.alive.playing canvas").waitFor();
+    const opening = page.locator("#opening");
+    await button(opening, "Pause").waitFor();
+    await button(opening, "Split…").click();
+    await opening.getByRole("region", { name: "Split the network" }).waitFor();
   }
 });

@@ -206,7 +206,7 @@ test("once the app is stored, a guide's figure comes alive without the server", 
   await untilStored(page, DIST);
   await stop();
   const guide = await openTab("guides/paxos/");
-  await guide.locator("#opening.alive.playing canvas").waitFor();
+  await guide.locator("#opening").getByRole("button", { name: "Pause" }).waitFor();
 });
 
 test("the app stores the whole site for a reader who started with a guide, also on a server like IIS", async (t) => {

@@ -14,7 +14,7 @@ async function openApp({ page, base }, address) {
   await ready(page);
 }
 
-/** Loads a guide, brings each of its figures to life, and leaves it paused after its first step. */
+/** Loads a guide, brings each of its figures to life, and leaves it paused after one step. */
 async function openGuide({ page, base }, id) {
   const isSingleFile = base.startsWith("file:");
   await page.emulateMedia({ reducedMotion: "no-preference" });
@@ -22,8 +22,13 @@ async function openGuide({ page, base }, id) {
   await page.locator("#opening").waitFor();
   for (const figure of await page.locator("figure[data-live]:visible").all()) {
     await figure.evaluate((figure) => figure.scrollIntoView());
-    await figure.and(page.locator(".alive")).waitFor();
-    for (const action of ["start", "next"]) await figure.locator(`[data-do=${action}]`).dispatchEvent("click");
+    // A figure of panels has to be asked, and so has one that shares the window with an earlier figure.
+    if (await figure.locator(".tables").count()) await figure.locator("[data-do=live]").dispatchEvent("click");
+    await until(async () => {
+      await figure.dispatchEvent("pointerenter");
+      assert.equal(await figure.locator(".player canvas").count(), 1);
+    });
+    await figure.locator(".player [aria-label='Forward one step']").dispatchEvent("click");
   }
   // The single file adopts the guides' own style sheet, which the site links to.
   assert.equal(await page.evaluate(() => document.adoptedStyleSheets.length), isSingleFile ? 1 : 0, "the app's styles are in the guide");
@@ -47,7 +52,8 @@ const PAGES = {
 function layoutOf(page) {
   return page.evaluate(() => {
     scrollTo(0, 0);
-    const elements = [...document.body.querySelectorAll(":not(svg *)")].filter((element) => element.checkVisibility());
+    const players = [...document.querySelectorAll(".player")].flatMap((host) => [...host.shadowRoot.querySelectorAll(".ask, .sheet, .bar, .bar button")]);
+    const elements = [...document.body.querySelectorAll(":not(svg *)"), ...players].filter((element) => element.checkVisibility());
     return elements.map((element) => {
       const { x, y, width, height } = element.getBoundingClientRect();
       return `${[element.localName, ...element.classList].join(".")} at ${[x, y, width, height].map(Math.round)}`;

@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::*;
-use web_sys::{Element, HtmlAnchorElement, HtmlElement};
+use web_sys::{Element, HtmlAnchorElement, HtmlElement, NodeList, ShadowRoot};
 
 use crate::run_formats::file_text;
 use crate::scene::draw::theme::Theme;
@@ -295,8 +295,30 @@ pub fn set_title(subject: Option<&str>) {
     }
 }
 
+thread_local! {
+    /// The shadow root of the player that is at work, if it has one.
+    static SHADOW_ROOT: RefCell<Option<ShadowRoot>> = const { RefCell::new(None) };
+}
+
+/// From now on, elements are looked for in the tree that has this node. The players in a guide all have the same ids,
+/// each in its own shadow root, so a player calls this whenever it starts to work.
+pub fn look_near(node: &yew::NodeRef) {
+    SHADOW_ROOT.set(node.get().and_then(|node| node.get_root_node().dyn_into().ok()));
+}
+
+fn shadow_root() -> Option<ShadowRoot> {
+    SHADOW_ROOT.with_borrow(Clone::clone)
+}
+
 pub fn element(id: &str) -> Option<Element> {
-    document()?.get_element_by_id(id)
+    shadow_root().map_or_else(|| document()?.get_element_by_id(id), |root| root.get_element_by_id(id))
+}
+
+pub fn elements(selector: &str) -> Option<NodeList> {
+    match shadow_root() {
+        Some(root) => root.query_selector_all(selector).ok(),
+        None => document()?.query_selector_all(selector).ok(),
+    }
 }
 
 /// Writes the text of the element with this id, if there is one. Only for elements that are drawn without any.
@@ -319,7 +341,7 @@ pub fn set_style(id: &str, properties: &[(&str, String)]) {
 
 /// Element that has the keyboard focus.
 pub fn focused_element() -> Option<Element> {
-    document()?.active_element()
+    shadow_root().map_or_else(|| document()?.active_element(), |root| root.active_element())
 }
 
 /// Whether no element has the keyboard focus, for example because the focused one was removed.
@@ -345,8 +367,7 @@ pub fn focus_in_place(id: &str) {
 /// Sets every `<select>` to the value in its `data-now`. A browser ignores `selected` on an option that somebody once
 /// chose, so a refused choice would go on showing.
 pub fn sync_selects() {
-    let page = document();
-    let Some(selects) = page.and_then(|page| page.query_selector_all("select[data-now]").ok()) else { return };
+    let Some(selects) = elements("select[data-now]") else { return };
     for index in 0..selects.length() {
         let select = selects.item(index).and_then(|node| node.dyn_into::<web_sys::HtmlSelectElement>().ok());
         let Some(select) = select else { continue };

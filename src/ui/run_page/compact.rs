@@ -43,6 +43,9 @@ pub struct Props {
     pub theme: Option<Theme>,
     /// Whether its clock waits, because the user can't see it.
     pub is_suspended: bool,
+    /// The name of the process or the messages that the picture highlights, or nothing.
+    #[prop_or_default]
+    pub pointed_name: AttrValue,
     /// The address of the app, without a query.
     pub app_address: AttrValue,
 }
@@ -93,6 +96,7 @@ impl Component for CompactPlayer {
     }
 
     fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
+        browser::look_near(&self.stage.canvas);
         match message {
             Message::Input(input) => self.perform(ctx, input),
             Message::Pointer(message) => {
@@ -118,6 +122,7 @@ impl Component for CompactPlayer {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, is_first_render: bool) {
+        browser::look_near(&self.stage.canvas);
         let render = ctx.link().callback(|()| Message::Render);
         if is_first_render {
             self.stage.attach_canvas(render.clone());
@@ -130,6 +135,7 @@ impl Component for CompactPlayer {
         browser::sync_selects();
         self.stage.refresh(ctx.props().theme.unwrap_or_else(browser::theme));
         if let Some(picture) = self.stage.picture.borrow_mut().as_mut() {
+            picture.pointed_name = ctx.props().pointed_name.to_string();
             picture.paint_after_render(&self.stage.session.borrow());
         }
     }
@@ -141,7 +147,8 @@ impl Component for CompactPlayer {
             true => Heading::of_playground(session),
             false => session.watch_view().map(|view| Heading::of_run(session, &view)).unwrap_or_default(),
         };
-        let title = html! { <p class="title-line">{ props.title.clone() }</p> };
+        // A guide can put a link into the slot.
+        let title = html! { <p class="title-line">{ props.title.clone() }<slot /></p> };
         let buttons = HostButtons { last: playground_link(props), ..HostButtons::default() };
         let parts = WatchParts {
             heading: heading_under(title, session, &text, dispatch),
@@ -162,7 +169,8 @@ impl Component for CompactPlayer {
         });
         html! {
             <section class="main is-simple is-compact" data-theme={props.theme.map(Theme::name)} aria-label={props.name.clone()} tabindex="-1"
-                {onkeydown} onpointerenter={link.callback(|_| Message::Approach)} onfocusin={link.callback(|_| Message::Approach)}>
+                {onkeydown} onpointerenter={link.callback(|_| Message::Approach)} onpointerdown={link.callback(|_| Message::Approach)}
+                onfocusin={link.callback(|_| Message::Approach)}>
                 <div class="under">{ player }</div>
                 <div class="unseen" role="status">{ if self.is_touched { announcement } else { String::new() } }</div>
                 { notice(session, dispatch) }

@@ -71,10 +71,11 @@ impl Stage {
     /// Starts the loop of animation frames. It calls `clock_ran` when the text around the picture is out of date.
     pub fn start_animation(&mut self, clock_ran: Callback<()>) {
         let (picture, session, dispatch) = (self.picture.clone(), self.session.clone(), self.dispatch.clone());
-        let mut frames = Frames::default();
+        let (node, mut frames) = (self.canvas.clone(), Frames::default());
         self.animation = Some(AnimationLoop::new(move |elapsed_ms| {
             let mut painter = picture.borrow_mut();
             let Some(canvas) = painter.as_mut() else { return false };
+            browser::look_near(&node);
             frame::advance(&mut frames, &mut session.borrow_mut(), canvas.pointed_at(), elapsed_ms);
             let is_live = session.borrow().is_live();
             let is_animating = !is_live && canvas.tick(&session.borrow(), elapsed_ms);

@@ -3,6 +3,8 @@
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement, KeyboardEvent};
 
+use crate::ui::browser::browser;
+
 /// Closes the menu that contains the event's target, and returns the focus to the menu's button.
 pub fn close_enclosing(event: &Event) {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
@@ -17,7 +19,7 @@ pub fn close_enclosing(event: &Event) {
 
 /// Closes the menu that is open, so that it can't cover what has just taken the focus.
 pub fn close_open() -> Option<()> {
-    web_sys::window()?.document()?.query_selector(".foot-menu[open]").ok()??.remove_attribute("open").ok()
+    browser::elements(".foot-menu[open]")?.item(0)?.dyn_into::<Element>().ok()?.remove_attribute("open").ok()
 }
 
 /// Handles a key in a menu: Escape closes it.

@@ -13,8 +13,23 @@ use crate::mistake::{Mistakes, unknown};
 use crate::runs::Run;
 use orrery_gather::guide::parse::block_lines;
 
-const KEYS: [&str; 12] =
-    ["algorithm", "scenario", "from", "to", "state", "hide", "lanes", "break", "view", "axis", "with", "caption"];
+const KEYS: [&str; 13] = [
+    "algorithm",
+    "scenario",
+    "from",
+    "to",
+    "state",
+    "hide",
+    "omit",
+    "lanes",
+    "break",
+    "view",
+    "axis",
+    "with",
+    "caption",
+];
+/// What a derived guide can leave out until its text has introduced it.
+const OMITTABLE: [&str; 2] = ["phases", "roles"];
 const MAX_STEPS: usize = 4;
 
 const VIEWS: [(&str, View); 3] =
@@ -45,7 +60,7 @@ pub(super) struct FigureBlock<'a> {
     pub lanes: LaneOrder,
     /// The processes that `lanes` lists.
     pub chosen_lanes: Vec<ProcessId>,
-    /// The scenario that "What if…?" offers.
+    /// The scenario that "Watch it go wrong" leads to.
     pub broken: Option<Field<'a>>,
     pub view: View,
     /// Whether distances follow the clock.
@@ -87,7 +102,12 @@ impl<'a> FigureBlock<'a> {
             hidden_messages.extend(serials.iter().copied());
         }
         let only = each_item(&fields, "state", mistakes, |name| column(recording, name, last));
-        let choice = ColumnChoice { scenario: Some(scenario.value.to_owned()), only, ..ColumnChoice::default() };
+        let omitted = each_item(&fields, "omit", mistakes, |name| {
+            OMITTABLE.into_iter().find(|known| *known == name).ok_or_else(|| unknown("part", name, OMITTABLE))
+        });
+        let [omits_phases, omits_roles] = OMITTABLE.map(|name| omitted.contains(&name));
+        let scenario_id = Some(scenario.value.to_owned());
+        let choice = ColumnChoice { scenario: scenario_id, only, omits_phases, omits_roles, ..ColumnChoice::default() };
         let outline = Outline::of(recording, &choice, last);
         let lanes = LaneOrder::of(&chosen_lanes, recording.plan().processes);
         Some(FigureBlock {

@@ -15,7 +15,7 @@ use crate::icon::icon;
 use crate::measured::Setup;
 use crate::mistake::unknown;
 use crate::text::Writer;
-use orrery_player::demo::figure::picture::{NARROW, WIDE};
+use orrery_player::demo::figure::spec::{NARROW, WIDE};
 
 const KEYS: [&str; 7] = ["run", "caption", "measures", "split", "versus", "sweep", "curves"];
 const HEIGHT: f32 = 380.0;

@@ -1,7 +1,6 @@
 //! Writes a figure: its caption, its pictures, its steps, and its controls.
 
-use orrery_player::demo::figure::picture::{NARROW, WIDE, row_height};
-use orrery_player::demo::figure::spec::{FigureSpec, FigureView};
+use orrery_player::demo::figure::spec::{FigureSpec, FigureView, NARROW, WIDE};
 use orrery_scene::paint::svg::escape;
 use orrery_scene::paint::svg_number;
 use orrery_scene::scene::draw::display_list::DisplayList;
@@ -37,17 +36,13 @@ pub(crate) fn figure(writer: &mut Writer<'_>, text: &str, line: usize, number: u
     let steps: Vec<String> =
         block.steps.iter().zip(1..).map(|(step, at)| numbered(at, &writer.inline(*step))).collect();
 
-    let mut spec = writer.mistakes.check(line, spec_of(&block))?;
+    let spec = writer.mistakes.check(line, spec_of(&block))?;
     let mut legend = String::new();
     let body = match block.view {
-        View::Moments(picture) => {
-            let body;
-            (body, spec.panel_height) = moments(writer, &block, picture, &steps, (line, number))?;
-            body
-        }
+        View::Moments(picture) => moments(writer, &block, picture, &steps, (line, number))?,
         View::Tables => {
             let body;
-            (body, legend, spec.table_width) = tables(writer, &block, &steps, (line, number));
+            (body, legend) = tables(writer, &block, &steps, (line, number));
             body
         }
         View::Diagram => {
@@ -69,7 +64,7 @@ pub(crate) fn figure(writer: &mut Writer<'_>, text: &str, line: usize, number: u
     };
     let shell = Shell {
         id: format!("figure-{number}"),
-        caption: format!("<span>Figure {number}</span> {caption}"),
+        caption: format!("<span class=\"figure-number\">Figure {number}</span> {caption}"),
         spec,
         body,
         legend,
@@ -87,19 +82,18 @@ pub(super) fn spec_of(block: &FigureBlock<'_>) -> Result<FigureSpec, String> {
         scenario: block.outline.choice().scenario.clone().unwrap_or_default(),
         view: match block.view {
             View::Diagram => FigureView::Diagram,
-            View::Tables => FigureView::Tables,
-            View::Moments(Picture::Network) => FigureView::Networks,
-            View::Moments(_) => FigureView::StatePictures,
+            View::Tables => FigureView::Timeline,
+            View::Moments(Picture::Network) => FigureView::Network,
+            View::Moments(_) => FigureView::NetworkAndState,
         },
         first_event: block.first_event,
         steps: block.events.clone(),
-        speed: FigureSpec::speed_for(&block.run.recording, block.first_event, &block.events),
         hidden_messages: block.hidden_messages.iter().copied().collect(),
         lanes: block.chosen_lanes.iter().map(|process| process.0).collect(),
         columns: block.outline.choice().only.clone(),
         is_to_scale: block.is_to_scale,
-        table_width: 0.0,
-        panel_height: 0.0,
+        omits_phases: block.outline.choice().omits_phases,
+        omits_roles: block.outline.choice().omits_roles,
     })
 }
 
@@ -193,18 +187,20 @@ fn describe_diagram(block: &FigureBlock<'_>) -> String {
     if messages.len() > named.len() { text + " More messages follow." } else { text }
 }
 
-/// One state table for each step, with the step's text under it, the legend for all of them, and their width.
+/// One state table for each step, with the step's text under it, and the legend for all of them.
 fn tables(
     writer: &mut Writer<'_>,
     block: &FigureBlock<'_>,
     steps: &[String],
     (line, number): (usize, usize),
-) -> (String, String, f32) {
+) -> (String, String) {
     let draw = |width: f32| {
         let panel = |event: &u32| {
             let mut input = SceneInput::at(&block.run.recording, *event, &FontTable);
             input.order = block.lanes.clone();
-            state_panel(&input, &block.outline, width, row_height(&input))
+            // A row has room for two lines unless there are many.
+            let row_height = if input.lanes().len() > 6 { 36.0 } else { 48.0 };
+            state_panel(&input, &block.outline, width, row_height)
         };
         block.events.iter().map(panel).collect::<Vec<StatePanel>>()
     };
@@ -238,7 +234,6 @@ fn tables(
         } else {
             String::new()
         },
-        panels[0].list.width,
     )
 }
 

@@ -1,6 +1,6 @@
 //! Draws a figure that has one state picture, or one Network picture, for each of its steps.
 
-use orrery_player::demo::figure::picture::{NARROW, NETWORK_PANEL};
+use orrery_player::demo::figure::spec::NARROW;
 use orrery_scene::scene::draw::display_list::DisplayList;
 use orrery_scene::scene::draw::text::FontTable;
 use orrery_scene::scene::input::scene_input::SceneInput;
@@ -14,14 +14,17 @@ use super::block::FigureBlock;
 use super::{legibility, svg};
 use crate::text::Writer;
 
-/// The pictures side by side, with each step's text under its own, and their height.
+/// The size of a panel with Network, which a phone can still shrink to its width.
+const NETWORK_PANEL: (f32, f32) = (428.0, 320.0);
+
+/// The pictures side by side, with each step's text under its own.
 pub(super) fn moments(
     writer: &mut Writer<'_>,
     block: &FigureBlock<'_>,
     picture: Picture,
     steps: &[String],
     (line, number): (usize, usize),
-) -> Option<(String, f32)> {
+) -> Option<String> {
     let drawn = block.events.iter().map(|event| draw(block, picture, *event)).collect();
     let drawn: Vec<(DisplayList, String)> = writer.mistakes.check(line, drawn)?;
     let height = drawn.iter().map(|(list, _)| list.height).fold(0.0, f32::max);
@@ -41,7 +44,7 @@ pub(super) fn moments(
         3 => "thirds",
         _ => "halves",
     };
-    Some((format!("<ol class=\"tables {class}\">{items}</ol>"), height))
+    Some(format!("<ol class=\"tables {class}\">{items}</ol>"))
 }
 
 fn describe_network(input: &SceneInput<'_>) -> String {

@@ -1,9 +1,19 @@
 //! Every prompt such as "Try crashing @A" does what it says, when a reader makes that move in the figure above it.
+//! Every figure also opens as a story.
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use orrery_player::demo::figure::moves::Offer;
-use orrery_player::demo::figure::{LiveFigure, Request};
+use orrery_player::demo::figure::spec::{FigureSpec, FigureText, WIDE};
+use orrery_player::demo::figure::{figure_player, go_to};
+use orrery_player::demo::live_picture;
+use orrery_player::player::message::{PinMessage, PlaybackMessage, SelectionMessage};
+use orrery_player::player::run_page::menus::selection::selection_menu;
+use orrery_player::player::run_page::playground::headline;
+use orrery_player::player::run_page::story::story;
+use orrery_player::player::{Player, PlayerInput};
+use orrery_scene::scene::draw::display_list::HitTarget;
+use orrery_scene::scene::input::scene_input::Selection;
+use orrery_scene::scene::run_view::options::{Picture, Screen};
 use orrery_scene::scene::words::generic::message_name;
 use orrery_sim::model::{IndicationKind, ProcessId, ReplyVerdict, RoleStyle, SECOND};
 use orrery_sim::sim::EventKind;
@@ -19,42 +29,84 @@ const C: ProcessId = ProcessId(2);
 const D: ProcessId = ProcessId(3);
 const E: ProcessId = ProcessId(4);
 
+/// The size of a figure's picture on a laptop.
+const SIZE: (f32, f32) = (WIDE, 360.0);
+const CAPTION: &str = "The caption.";
+
+fn open(spec: &FigureSpec) -> Player {
+    let steps = spec.steps.iter().map(|event| format!("Step at {event}.")).collect();
+    figure_player(spec.clone(), &FigureText { caption: Some(CAPTION.to_owned()), steps }).unwrap()
+}
+
 /// A reader who uses only the figure's own controls.
-struct Reader(LiveFigure);
+struct Reader(Player, FigureSpec);
 
 impl Reader {
-    /// Goes to this event, and clicks the first move in the menu whose label has these words.
+    /// Goes to this event, and makes the first move whose label has these words.
     fn click(&mut self, event: u32, label: &str) -> &mut Reader {
-        assert_eq!(self.0.handle(Request::Seek(event)).event, event);
+        go_to(&mut self.0, event);
+        assert_eq!(self.0.playback.event, event);
         self.then_click(label)
     }
 
     fn then_click(&mut self, label: &str) -> &mut Reader {
-        let offers = self.0.handle(Request::Offer(None)).menu.offers;
-        let has_words = |offer: &&Offer| {
-            let mut words = offer.label.split(' ');
+        // At a key step, Network shows only that step's messages, so the reader also looks at the Timeline.
+        let mut offers = self.offers();
+        self.0.handle(PinMessage::Picture(Picture::Timeline));
+        offers.extend(self.offers());
+        let has_words = |offer: &str| {
+            let mut words = offer.split(' ');
             label.split(' ').all(|wanted| words.any(|word| word == wanted))
         };
-        let Some(offer) = offers.iter().find(has_words) else { panic!("no “{label}” in {offers:?}") };
-        self.0.handle(Request::Make(offer.choice));
+        let Some((_, message)) = offers.iter().find(|(offer, _)| has_words(offer)) else {
+            panic!("no “{label}” in {:?}", offers.iter().map(|(offer, _)| offer).collect::<Vec<_>>())
+        };
+        self.0.handle(message.clone());
         self
     }
 
-    /// Watches for two minutes, and clicks Play whenever the figure pauses.
+    /// The moves on the cards of whatever is in the picture. Those on a message also name it, and the latest comes first.
+    fn offers(&mut self) -> Vec<(String, PlayerInput)> {
+        let mut offers = Vec::new();
+        let mut targets: Vec<HitTarget> =
+            live_picture(&self.0, Screen::Laptop, SIZE).hits.iter().map(|hit| hit.id).collect();
+        targets.sort_by_key(|target| if let HitTarget::Message(serial) = target { u32::MAX - serial } else { 0 });
+        for target in targets {
+            let (selection, subject) = match target {
+                HitTarget::Process(process) => (Selection::Process(ProcessId(process)), String::new()),
+                HitTarget::Message(serial) => {
+                    let (run, row) = (self.run(), self.run().message(serial).unwrap());
+                    let (from, to) = (run.names().of(row.id.from), run.names().of(row.id.to));
+                    let name = message_name(&**run.algorithm(), row.kind);
+                    (Selection::Message(serial), format!(" {name} from {from} to {to}"))
+                }
+                _ => continue,
+            };
+            self.0.handle(SelectionMessage::Select(selection));
+            let choices = selection_menu(&self.0).into_iter().flat_map(|menu| menu.groups).flatten();
+            offers.extend(choices.map(|choice| (choice.name + &subject, choice.message)));
+        }
+        self.0.handle(SelectionMessage::Select(Selection::Nothing));
+        offers
+    }
+
+    /// Watches for four minutes, and clicks Play whenever the figure pauses.
     fn watch(&mut self) {
-        for _ in 0..240 {
-            self.0.handle(Request::Play(true));
-            self.0.handle(Request::Advance(SECOND / 2));
+        for _ in 0..480 {
+            if !self.0.playback.playing {
+                self.0.handle(PlaybackMessage::TogglePlay);
+            }
+            self.0.run_clock(SECOND / 2);
         }
     }
 
     fn reset(&mut self) -> &mut Reader {
-        self.0.handle(Request::Reset);
+        self.0 = open(&self.1);
         self
     }
 
     fn run(&self) -> &Recording {
-        self.0.run()
+        self.0.recording()
     }
 
     fn value(&self, process: ProcessId, name: &str) -> String {
@@ -232,9 +284,42 @@ fn every_prompt_does_what_it_says() {
         let (start, check) = case.unwrap_or_else(|| panic!("add a case for “{prompt}”"));
         let block = FigureBlock::read(block, 1, &mut Default::default()).expect(prompt);
 
-        let mut reader = Reader(LiveFigure::new(spec_of(&block).unwrap()).unwrap());
+        let spec = spec_of(&block).unwrap();
+        let mut reader = Reader(open(&spec), spec);
         broken.extend(catch_unwind(AssertUnwindSafe(|| check(&mut reader))).is_err().then_some(*start));
     }
     assert!(broken.is_empty(), "these prompts don't do what they say: {broken:#?}");
     assert_eq!(prompts.len(), CASES.len(), "each case belongs to one prompt");
+}
+
+#[test]
+fn every_figure_is_a_story_with_its_written_steps_that_ends_on_its_caption() {
+    let texts = LIBRARY.pages.iter().filter_map(|page| page.text.as_deref());
+    let blocks: Vec<&str> =
+        texts.flat_map(|text| text.split("```run\n").skip(1)).filter_map(|rest| rest.split("```").next()).collect();
+    assert!(blocks.len() > 300);
+    for block in blocks {
+        let spec = spec_of(&FigureBlock::read(block, 1, &mut Default::default()).expect(block)).unwrap();
+        let mut player = open(&spec);
+        let events: Vec<u32> = story(&player).expect(block).steps.iter().map(|step| step.event).collect();
+        assert_eq!(events, spec.steps, "{block}");
+
+        go_to(&mut player, *events.last().unwrap());
+        assert_eq!(headline::text(&player).0, CAPTION, "{block}");
+        let picture = live_picture(&player, Screen::Laptop, SIZE);
+        assert!(picture.hits.iter().any(|hit| matches!(hit.id, HitTarget::Process(_))), "{block}");
+    }
+}
+
+#[test]
+fn a_figure_omits_the_phases_and_the_roles_only_if_its_block_says_so() {
+    let draws = |omit: &str| {
+        let block =
+            format!("algorithm: paxos\nscenario: two-proposers\nfrom: 1\nto: 1\n{omit}caption: A.\n1 request: B.\n");
+        let mut player = open(&spec_of(&FigureBlock::read(&block, 1, &mut Default::default()).unwrap()).unwrap());
+        go_to(&mut player, 1);
+        let drawn = format!("{:?}", live_picture(&player, Screen::Laptop, SIZE).items);
+        ["Phase 1", "proposer"].map(|words| drawn.contains(words))
+    };
+    assert_eq!(["", "omit: phases\n", "omit: roles\n"].map(draws), [[true, true], [false, true], [true, false]]);
 }

@@ -42,15 +42,8 @@ impl Shell {
         let Shell { id, caption, body, legend, .. } = self;
         let (address, words) = &self.link;
         let spec = escape(&serde_json::to_string(&self.spec).unwrap_or_default());
-        let hint = if matches!(self.spec.view, FigureView::Tables | FigureView::StatePictures) {
-            "Click “What if…?” to break it."
-        } else {
-            "Click a process or a message to break it."
-        };
         format!(
-            "<figure id=\"{id}\" class=\"run\" data-live=\"{spec}\"><figcaption>{caption}\
-             <small class=\"hint\"><i>{hint}</i><i>You changed this run. Reset it to undo that.</i>\
-             <i>The live figure couldn't be loaded.</i></small></figcaption>{body}\
+            "<figure id=\"{id}\" class=\"run\" data-live=\"{spec}\"><figcaption>{caption}</figcaption>{body}\
              <div class=\"bar\">{legend}{}<div class=\"actions\">{}\
              <a class=\"button\" data-opens=\"\" href=\"{root}{address}\">{}{words}</a></div></div></figure>\n",
             self.controls(),
@@ -61,6 +54,15 @@ impl Shell {
 
     /// The playback buttons, with the icons and the order of `src/ui/run_page/footer/question.rs`.
     fn controls(&self) -> String {
+        // Only a diagram has a still picture for each step in one place. Any other figure needs its player.
+        let count = self.spec.steps.len();
+        if self.spec.view != FigureView::Diagram || count == 1 {
+            let icon = icon(GlyphKind::IconPlay);
+            return format!(
+                "<div class=\"controls\"><button class=\"button\" data-do=\"live\">{icon}Play this run</button></div>"
+            );
+        }
+
         let button = |action: &str, label: &str, icons: String| {
             let disabled = if action == "next" { " aria-disabled=\"true\"" } else { "" };
             format!(
@@ -74,14 +76,7 @@ impl Shell {
             button("next", "Forward one step", icon(GlyphKind::IconNext)),
         ];
 
-        // Only a diagram has a still picture for each step in one place.
-        let count = self.spec.steps.len();
-        let class = if self.spec.view == FigureView::Diagram && count > 1 { "controls" } else { "controls needs-life" };
-        format!(
-            "<div class=\"{class}\">{}<output>Step {count} of {count}</output>\
-             <input type=\"range\" aria-label=\"Moment of the run\" disabled><span class=\"clock\"></span></div>",
-            buttons.concat()
-        )
+        format!("<div class=\"controls\">{}<output>Step {count} of {count}</output></div>", buttons.concat())
     }
 
     fn menu(&self, root: &str) -> String {
@@ -89,7 +84,7 @@ impl Shell {
         let address =
             if address.contains('#') { address.replacen('#', "&amp;open=break#", 1) } else { address.clone() };
         format!(
-            "<details class=\"menu\"><summary class=\"button\">{}What if…?</summary><div><div class=\"moves\"></div>\
+            "<details class=\"menu\"><summary class=\"button\">{}What if…?</summary><div>\
              <a data-opens=\"break\" href=\"{root}{address}\"><small>Change this run</small>\
              Crash a process, drop a message, or split the network</a>{}</div></details>",
             icon(GlyphKind::IconTurn),

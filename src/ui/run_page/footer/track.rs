@@ -5,6 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::scrubber::scrubber;
+use crate::demo::figure;
 use crate::player::Shown;
 use crate::player::message::PlaybackMessage;
 use crate::player::run_page::story::story;
@@ -19,7 +20,7 @@ struct Step {
     /// The event of the previous step, or the start.
     from: u32,
     event: u32,
-    /// It's empty until the step has been reached, because it would give the story away.
+    /// It's empty until the step has been reached, because it would give the story away. A figure's are always there.
     label: String,
     is_move: bool,
 }
@@ -27,16 +28,17 @@ struct Step {
 pub(super) fn track(shown: &Shown, dispatch: &Callback<Input>) -> Html {
     let Some(story) = story(shown) else { return scrubber(shown, dispatch) };
     let now = shown.playback.event.min(story.end());
+    let is_figure = figure::as_written(shown).is_some();
     let steps = story.steps.iter().map(|step| Step {
         from: story.step_before(step.event),
         event: step.event,
-        label: if step.event <= now { step.label.clone() } else { String::new() },
+        label: if is_figure || step.event <= now { step.label.clone() } else { String::new() },
         is_move: story.moves.contains(&step.event),
     });
-    cached((steps.collect(), now, Rc::from(shown.bold_names())), dispatch, draw)
+    cached((steps.collect(), now, Rc::from(shown.bold_names()), is_figure), dispatch, draw)
 }
 
-fn draw((steps, now, names): &(Vec<Step>, u32, Rc<[String]>), dispatch: &Callback<Input>) -> Html {
+fn draw((steps, now, names, is_figure): &(Vec<Step>, u32, Rc<[String]>, bool), dispatch: &Callback<Input>) -> Html {
     let reached_count = steps.partition_point(|step| step.event <= *now);
     let item = |(number, step): (usize, &Step)| {
         let is_current = number == reached_count;
@@ -63,5 +65,6 @@ fn draw((steps, now, names): &(Vec<Step>, u32, Rc<[String]>), dispatch: &Callbac
     };
     let events = steps.first().map(|first| first.from).into_iter().chain(steps.iter().map(|step| step.event));
     let stops = events.map(|event| event.to_string()).collect::<Vec<_>>().join(" ");
-    html! { <ol id={TIMELINE_ID} data-stops={stops} class="story" aria-label="Key steps">{ for (1..).zip(steps).map(item) }</ol> }
+    let class = classes!("story", is_figure.then_some("is-written"));
+    html! { <ol id={TIMELINE_ID} data-stops={stops} {class} aria-label="Key steps">{ for (1..).zip(steps).map(item) }</ol> }
 }

@@ -9,6 +9,7 @@ use crate::scene::run_view::{RunPicture, run_view};
 use web_sys::HtmlCanvasElement;
 
 use super::marks;
+use crate::demo::figure::pointed::highlight;
 use crate::paint::colours::Colours;
 use crate::player::run_page::panels::export::ExportViews;
 use crate::player::run_page::picture::export::step_timing;
@@ -80,6 +81,8 @@ pub struct PictureCanvas {
     pub framed_views: Option<ExportViews>,
     /// The message under the pointer, which gets a full label, or the event whose causal past and future are marked.
     pub hover: Option<HitTarget>,
+    /// The name that the reader points at in a guide's text, or nothing.
+    pub pointed_name: String,
 }
 
 impl PictureCanvas {
@@ -100,6 +103,7 @@ impl PictureCanvas {
             _listeners: listeners,
             framed_views: Embed::from_address().and_then(|embed| embed.views),
             hover: None,
+            pointed_name: String::new(),
         })
     }
 
@@ -192,7 +196,10 @@ impl PictureCanvas {
     }
 
     fn draw_with_buttons(&mut self, full_session: &Session, size: (f32, f32)) -> RunPicture {
-        let picture = self.draw(full_session, size);
+        let mut picture = self.draw(full_session, size);
+        if !self.pointed_name.is_empty() {
+            highlight(full_session.calm_run().recording(), &self.pointed_name, &mut picture.list);
+        }
         if !self.motion.is_animating() {
             marks::update(&picture.list.hits, picture.geometry.plot, &mut self.mark_buttons);
         }

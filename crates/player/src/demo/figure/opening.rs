@@ -7,21 +7,19 @@ use crate::player::{Player, PlayerInput};
 use crate::program_run::scenarios::ProgramScenario;
 use crate::scene::run_view::options::{Picture, Screen};
 
-use super::spec::{FigureSpec, FigureView};
-use super::{FigureError, LiveFigure};
+use super::spec::{FigureSpec, FigureText, FigureView, NARROW, WIDE};
+use super::{FigureError, figure_player, go_to};
+use crate::demo::live_picture;
 use crate::document::Document;
-use crate::model::SECOND;
 use crate::player::message::PlayMessage;
 use crate::player::run_page::playground::experiment;
 use crate::scene::draw::display_list::DisplayList;
 use crate::sim::Plan;
-use crate::trace::Recording;
 
 /// The figure tells this many landmarks before the ending.
 const MAX_LANDMARKS: usize = 3;
-/// The story must be over after this many real seconds.
-const MAX_SECONDS: u64 = 120;
-const FRAMES_PER_SECOND: u64 = 30;
+/// The heights of a still picture: on a laptop, and on a phone as Network or as Timeline.
+const HEIGHTS: [f32; 3] = [330.0, 420.0, 500.0];
 
 pub struct Opening {
     pub spec: FigureSpec,
@@ -60,8 +58,6 @@ pub fn opening_figure(algorithm: &str, scenario: Option<&str>) -> Result<Opening
     let mut events: Vec<u32> = landmarks.filter(|event| (story.starts_at + 1..story.ends_at).contains(event)).collect();
     events.drain(..events.len().saturating_sub(MAX_LANDMARKS));
     let steps: Vec<u32> = events.iter().copied().chain([story.ends_at]).collect();
-    let mut run = Recording::new(playground.run.entry.algorithm(&story.plan), Rc::new(story.plan.clone()), Vec::new());
-    run.record_to(story.ends_at + 1);
     let link = Document::of_plan(algorithm, &story.scenario.title, story.plan)
         .to_link()
         .map_err(|_| FigureError::UnknownRun)?;
@@ -71,30 +67,23 @@ pub fn opening_figure(algorithm: &str, scenario: Option<&str>) -> Result<Opening
         scenario: story.scenario.id.clone(),
         view,
         first_event: story.starts_at + 1,
-        speed: FigureSpec::speed_for(&run, story.starts_at + 1, &steps),
         steps,
         hidden_messages: Vec::new(),
         lanes: Vec::new(),
         columns: Vec::new(),
         is_to_scale: false,
-        table_width: 0.0,
-        panel_height: 0.0,
+        omits_phases: false,
+        omits_roles: false,
     };
 
     // The stills show what the live figure comes to rest on.
-    let mut figure = LiveFigure::new(spec.clone())?;
-    for _ in 0..MAX_SECONDS * FRAMES_PER_SECOND {
-        if figure.event() < figure.end() {
-            figure.player.playback.playing = true;
-            figure.advance(SECOND / FRAMES_PER_SECOND);
-        }
-    }
-    if figure.event() != figure.end() {
-        return Err(FigureError::EndlessOpening(figure.event(), figure.end()));
-    }
-    let sentences = events.iter().map(|event| figure.player.narration(*event).headline);
+    let mut figure = figure_player(spec.clone(), &FigureText::default())?;
+    go_to(&mut figure, story.ends_at);
+    let sentences = events.iter().map(|event| figure.narration(*event).headline);
     let steps = sentences.chain([story.scenario.ending.clone()]).collect();
-    let stills = [Screen::Laptop, Screen::Phone].map(|screen| figure.draw(screen).clone());
+    let phone_height = if view == FigureView::Timeline { HEIGHTS[2] } else { HEIGHTS[1] };
+    let sizes = [(Screen::Laptop, (WIDE, HEIGHTS[0])), (Screen::Phone, (NARROW, phone_height))];
+    let stills = sizes.map(|(screen, size)| live_picture(&figure, screen, size));
     Ok(Opening { spec, question: story.question, steps, stills })
 }
 

@@ -1,17 +1,16 @@
-//! What the build tells the page about a guide's figure.
+//! What a guide tells the program about one of its figures.
 
 use serde::{Deserialize, Serialize};
 
-/// What a figure draws.
+/// The width of a figure in a window of 1366 px, and on a phone of 390 px.
+pub const WIDE: f32 = 998.0;
+pub const NARROW: f32 = 372.0;
+
+/// The picture with which a figure's player opens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum FigureView {
-    /// One space-time diagram, which is unveiled step by step.
+    /// The Timeline, with only the events and the messages that the author has chosen.
     Diagram,
-    /// A panel for each step, with a state table, a state picture, or Network.
-    Tables,
-    StatePictures,
-    Networks,
-    /// One picture as the playground has it: its Timeline, its Network, or that beside the state picture.
     Timeline,
     Network,
     NetworkAndState,
@@ -28,8 +27,6 @@ pub struct FigureSpec {
     pub first_event: u32,
     /// The event of each step, in order.
     pub steps: Vec<u32>,
-    /// The speed of the clock, from [`FigureSpec::speed_for`]. The page would have to simulate the whole run to find it.
-    pub speed: u64,
     /// The serials of the messages that the diagram leaves out.
     pub hidden_messages: Vec<u32>,
     /// The processes whose lanes come first.
@@ -37,20 +34,14 @@ pub struct FigureSpec {
     /// The columns of the state table, unless it has those of the scenario.
     pub columns: Vec<String>,
     pub is_to_scale: bool,
-    /// The width of a panel with a state table.
-    pub table_width: f32,
-    /// The height of a panel with a state picture, which is that of the tallest one.
-    pub panel_height: f32,
+    pub omits_phases: bool,
+    pub omits_roles: bool,
 }
 
-impl FigureSpec {
-    /// The speed for a figure of this run, which is recorded at least up to the last of its steps.
-    pub fn speed_for(run: &crate::trace::Recording, first_event: u32, steps: &[u32]) -> u64 {
-        crate::demo::figure::experiment::figure_speed(run, first_event.saturating_sub(1), steps)
-    }
-
-    /// The moment from which the figure plays.
-    pub(super) fn start(&self) -> u32 {
-        self.first_event.saturating_sub(1)
-    }
+/// The figure's words, which the page's script takes from the still figure.
+#[derive(Clone, Debug, Default, Deserialize)]
+pub struct FigureText {
+    /// The opening has none, so it keeps the situation and the ending of its scenario.
+    pub caption: Option<String>,
+    pub steps: Vec<String>,
 }

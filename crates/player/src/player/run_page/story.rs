@@ -109,9 +109,7 @@ fn of_what_if(shown: &Shown, what_if: &WhatIf) -> Story {
     let start = experiment.map_or_else(|| opening_step(shown), |experiment| experiment.starts_at);
     let start = what_if.steps.first().map_or(start, |first| start.min(first.event.saturating_sub(1)));
 
-    // A guide's figure has no room to say what the difference is.
-    let is_figure = experiment.is_some_and(|experiment| experiment.figure_speed.is_some());
-    let difference = what_if.first_difference.as_ref().filter(|_| !is_figure).map(|difference| difference.event);
+    let difference = what_if.first_difference.as_ref().map(|difference| difference.event);
     let pauses = difference.into_iter().chain([what_if.ends_at]).collect();
     Story {
         start,

@@ -6,6 +6,7 @@ use crate::program_run::scenarios::ProgramScenario;
 use crate::scene::run_view::news::Subject;
 use crate::scene::run_view::options::Motion;
 
+use crate::demo::figure::spec::FigureSpec;
 use crate::model::{IndicationKind, ProcessId, RoleStyle};
 use crate::player::run_page::story::Story;
 use crate::sim::{EventKind, Plan, World};
@@ -80,8 +81,8 @@ pub struct Experiment {
     pub starts_at: u32,
     pub ends_at: u32,
     pub story: Rc<Story>,
-    /// The speed of a guide's figure, in simulated microseconds a second.
-    pub figure_speed: Option<u64>,
+    /// It's there if the experiment is a guide's figure.
+    pub figure: Option<Rc<FigureSpec>>,
 }
 
 impl Experiment {

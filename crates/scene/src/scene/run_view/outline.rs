@@ -37,6 +37,9 @@ pub struct ColumnChoice {
     pub scenario: Option<String>,
     /// Exactly these columns or variables, if there are any.
     pub only: Vec<String>,
+    /// Whether a figure leaves out the phases or the roles, because its guide hasn't introduced them yet.
+    pub omits_phases: bool,
+    pub omits_roles: bool,
     /// Variables that the user has added as columns.
     pub pinned: Vec<String>,
     /// The variables that a violated property reads. They are kept like pinned ones, if the table has values for them.
@@ -189,6 +192,9 @@ impl Outline {
 
     /// The phases to draw. An ignored or lost message from another scope names that scope, but none of its phases.
     pub(super) fn drawn_phases(&self, event: u32) -> PhaseStrip {
+        if self.choice.omits_phases {
+            return PhaseStrip::default();
+        }
         self.step(event).and_then(|step| step.ignored_phases.clone()).unwrap_or_else(|| self.phases(event))
     }
 

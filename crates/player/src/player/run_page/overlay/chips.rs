@@ -199,7 +199,8 @@ pub fn view_chips(shown: &Shown, picture: Picture) -> Vec<Chip> {
         let usual = ViewMessage::SetAxis(TimeAxis::Step);
         add(format!("Axis: {}", axis_name(looks.axis)), "Use the default axis", GlyphKind::IconDelay, usual.into());
     }
-    if looks.lanes != LaneOrder::default() {
+    // In a compact player, only a figure's author can have ordered the lanes.
+    if looks.lanes != LaneOrder::default() && !looks.is_compact {
         let show_all = ViewMessage::Lane(LaneMessage::ShowAll);
         let is_whole = looks.lanes.whole(shown.recording().plan().processes) == looks.lanes;
         let label = if is_whole { "Lanes reordered" } else { "Lanes hidden" };

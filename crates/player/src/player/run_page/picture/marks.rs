@@ -3,6 +3,7 @@
 use crate::player::Player;
 use crate::scene::run_view::options::{Cut, CutKind, Landmarks, QuestionMarks, RunOptions, Screen};
 
+use crate::demo::figure::add_figure_marks;
 use crate::model::interned;
 use crate::player::lookup::alarm_steps;
 use crate::player::questions::drawn_cut::DrawnCut;
@@ -50,6 +51,7 @@ pub fn picture_options(player: &Player, screen: Screen, marks: OwnerMarks) -> Ru
             options.last_planned_event = leaves_room.then(|| last_planned_event(shown));
         }
         add_watch_marks(shown, &mut options);
+        add_figure_marks(shown, &mut options);
     }
     options
 }

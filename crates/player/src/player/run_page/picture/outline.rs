@@ -6,6 +6,7 @@ use std::rc::Rc;
 use crate::scene::run_view::outline::{ColumnChoice, Outline};
 use crate::scene::run_view::trial::{Rehearsal, Trial};
 
+use crate::demo::figure;
 use crate::player::run_page::playground::experiment;
 use crate::player::shown::Shown;
 use crate::sim::Plan;
@@ -35,13 +36,16 @@ pub struct OutlineCache {
 pub fn column_choice(shown: &Shown) -> ColumnChoice {
     let scenario = shown.run.shipped.as_ref().map(|shipped| shipped.id).or(shown.original_scenario);
     let of_experiment = experiment::current(shown).map(|experiment| experiment.scenario.id.as_str());
+    let figure = figure::current(shown);
     ColumnChoice {
         scenario: scenario.or(of_experiment).map(str::to_owned),
+        only: figure.map(|figure| figure.columns.clone()).unwrap_or_default(),
+        omits_phases: figure.is_some_and(|figure| figure.omits_phases),
+        omits_roles: figure.is_some_and(|figure| figure.omits_roles),
         pinned: shown.pins.columns.clone(),
         needed: shown.incident().map(|incident| incident.variables.clone()).unwrap_or_default(),
         follows_moves: shown.incident().is_none(),
         trial: trial(shown),
-        ..ColumnChoice::default()
     }
 }
 

@@ -143,15 +143,7 @@ impl Experiment {
 
         let plan = run.plan().clone();
         let story = Story { start: starts_at, steps, pauses: vec![ends_at], moves: Vec::new(), rehearsal: Some(run) };
-        Experiment {
-            index,
-            scenario: Rc::new(scenario),
-            plan,
-            starts_at,
-            ends_at,
-            story: Rc::new(story),
-            figure_speed: None,
-        }
+        Experiment { index, scenario: Rc::new(scenario), plan, starts_at, ends_at, story: Rc::new(story), figure: None }
     }
 }
 

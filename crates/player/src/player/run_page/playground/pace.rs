@@ -2,7 +2,6 @@
 
 use crate::sim::play::typical_delay;
 
-use super::experiment;
 use crate::model::SECOND;
 use crate::player::lookup::messages_in_flight;
 use crate::player::run::playback::Stop;
@@ -48,8 +47,6 @@ pub(super) const EASE_MICROS: u64 = 300_000;
 
 /// An algorithm that is about load runs this many times faster.
 const LOAD_SPEEDUP: u64 = 10;
-/// A figure of any other algorithm runs at most this many times faster, so that its messages can be followed.
-const MAX_FIGURE_SPEEDUP: u64 = 4;
 /// While it eases, the clock keeps at least this percentage of its speed.
 const MIN_EASE_PERCENT: u64 = 20;
 
@@ -81,9 +78,6 @@ pub fn nearest_speed(shown: &Shown, micros_per_second: u64) -> usize {
 
 /// The speed at 1× on the way to the next key step, or to wherever else the clock has to stop.
 fn stretch_speed(shown: &Shown) -> u64 {
-    if let Some(speed) = experiment::current(shown).and_then(|experiment| experiment.figure_speed) {
-        return speed;
-    }
     let event = shown.playback.event;
     let usual = usual_speed(shown.recording());
     let Some(story) = story(shown) else { return usual };
@@ -145,14 +139,6 @@ pub(super) fn hurry(shown: &Shown, gap: u64) -> u64 {
 
 fn hurry_in(gap: u64, usual_speed: u64) -> u64 {
     gap.div_ceil(MAX_GAP_MICROS * usual_speed / SECOND).max(1)
-}
-
-/// The speed at which a figure gets from the event `from` to the end of this recording in about `real_micros`.
-pub(crate) fn speed_to_fit(recording: &Recording, from: u32, real_micros: u64) -> u64 {
-    let usual = usual_speed(recording);
-    let distance = distance(recording, (from, recording.last()), 0);
-    let fastest = if is_about_load(recording) { u64::MAX } else { MAX_FIGURE_SPEEDUP * usual };
-    (distance.saturating_mul(SECOND) / real_micros.max(1)).clamp(usual, fastest)
 }
 
 /// The percentage of its speed at which the clock runs now. `distance` is the real time that it would take to reach the

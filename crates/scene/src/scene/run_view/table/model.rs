@@ -278,14 +278,16 @@ impl TableReader<'_> {
             (*name, cell)
         };
         let host = world.host(process);
+        let omits_roles = self.outline.choice().omits_roles;
         let note = match reading.row.role_note.clone() {
             _ if host.is_some_and(|host| host.status() == ProcessStatus::Paused) => "paused".to_owned(),
             _ if self.input.viewpoint().is_none() && host.is_some_and(|host| host.is_byzantine()) => {
                 "Byzantine".to_owned()
             }
+            _ if omits_roles => String::new(),
             note => note,
         };
-        let row = self.empty_row(process, &reading.row.role, note);
+        let row = self.empty_row(process, if omits_roles { "" } else { &reading.row.role }, note);
         TableRow {
             is_outside_columns: row.is_outside_columns || !reading.row.pairs.is_empty(),
             cells: self.columns.iter().map(cell).collect(),
