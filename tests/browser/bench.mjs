@@ -89,7 +89,7 @@ async function untilPainted(browser, address, awaited = ".sheet") {
   await session.send("Network.emulateNetworkConditions", NETWORK);
   await page.addInitScript((awaited) => {
     const look = () => {
-      if (!document.querySelector(".sheet canvas, .cluster canvas")?.width || !document.querySelector(awaited)) return requestAnimationFrame(look);
+      if (!document.querySelector(".sheet canvas")?.width || !document.querySelector(awaited)) return requestAnimationFrame(look);
       requestAnimationFrame(() => {
         const files = [...performance.getEntriesByType("navigation"), ...performance.getEntriesByType("resource")];
         globalThis.benchResult = { ms: performance.now(), bytes: files.reduce((sum, file) => sum + file.encodedBodySize, 0) };
@@ -116,7 +116,7 @@ async function links(site) {
   const { origin, close } = await serve(DIST, { compressed: true });
   const repeated = (path) => Array(RUNS).fill(path);
   const cases = [
-    ["the home page", repeated(""), true, ".cluster-foot"],
+    ["the home page", repeated(""), true, ".cluster .bar"],
     ["a link to Raft", repeated(`?view=watch${fragments.raft}`), true],
     ["a link to a question on Raft", repeated("#question=raft/split-vote/1"), true],
     ["a link to each algorithm", Object.values(fragments).map((fragment) => `?view=watch${fragment}`), true],
@@ -138,7 +138,7 @@ async function links(site) {
   return rows;
 }
 
-/** From opening a guide until its text is painted, and until the clock of its first figure has advanced. */
+/** From opening a guide until its text is painted, and until the picture of its first figure has changed. */
 async function figures({ browser }) {
   const { origin, close } = await serve(DIST, { compressed: true });
   const rows = [];
@@ -152,10 +152,10 @@ async function figures({ browser }) {
       await session.send("Network.enable");
       await session.send("Network.emulateNetworkConditions", NETWORK);
       await page.addInitScript(() => {
-        const times = new Set();
+        const pictures = new Set();
         const look = () => {
-          times.add(document.querySelector("#opening.playing .clock")?.textContent);
-          if (times.size < 3) return requestAnimationFrame(look);
+          pictures.add(document.querySelector("#opening .player")?.shadowRoot?.querySelector("canvas")?.toDataURL());
+          if (pictures.size < 3) return requestAnimationFrame(look);
           globalThis.benchResult = { text: performance.getEntriesByName("first-contentful-paint")[0].startTime, moves: performance.now() };
         };
         look();

@@ -9,6 +9,7 @@ use crate::scene::run_view::{RunPicture, run_view};
 use web_sys::HtmlCanvasElement;
 
 use super::marks;
+use crate::demo::figure::pointed::highlight;
 use crate::paint::colours::Colours;
 use crate::player::run_page::panels::export::ExportViews;
 use crate::player::run_page::picture::export::step_timing;
@@ -43,6 +44,8 @@ const LANE_MARGIN: f32 = 32.0;
 /// Beside the drawer and the network, a live table leaves this many pixels to the picture and its discs, within these shares of the width.
 const WIDTH_BESIDE_TABLE: f32 = 640.0;
 const TABLE_SHARES: (f32, f32) = (0.36, 0.5);
+/// On a phone, a compact player's picture that is lower than this has no room for the table, px.
+const MIN_HEIGHT_WITH_TABLE: f32 = 420.0;
 
 /// Id of the element that describes the picture for screen readers.
 pub const DESCRIPTION_ID: &str = "run-so-far";
@@ -78,6 +81,8 @@ pub struct PictureCanvas {
     pub framed_views: Option<ExportViews>,
     /// The message under the pointer, which gets a full label, or the event whose causal past and future are marked.
     pub hover: Option<HitTarget>,
+    /// The name that the reader points at in a guide's text, or nothing.
+    pub pointed_name: String,
 }
 
 impl PictureCanvas {
@@ -98,6 +103,7 @@ impl PictureCanvas {
             _listeners: listeners,
             framed_views: Embed::from_address().and_then(|embed| embed.views),
             hover: None,
+            pointed_name: String::new(),
         })
     }
 
@@ -190,7 +196,10 @@ impl PictureCanvas {
     }
 
     fn draw_with_buttons(&mut self, full_session: &Session, size: (f32, f32)) -> RunPicture {
-        let picture = self.draw(full_session, size);
+        let mut picture = self.draw(full_session, size);
+        if !self.pointed_name.is_empty() {
+            highlight(full_session.calm_run().recording(), &self.pointed_name, &mut picture.list);
+        }
         if !self.motion.is_animating() {
             marks::update(&picture.list.hits, picture.geometry.plot, &mut self.mark_buttons);
         }
@@ -217,6 +226,7 @@ impl PictureCanvas {
         // The cards come with the tools.
         options.has_card = tools::loaded().is_some() && full_session.visible().has_card();
         options.hides_table |= options.has_card;
+        options.hides_table |= shown.view.looks.is_compact && screen == Screen::Phone && size.1 < MIN_HEIGHT_WITH_TABLE;
         if let Some(tools) = tools::loaded().filter(|_| full_session.is_watched()) {
             (tools.mark_program_events)(shown, &mut options);
         }

@@ -6,6 +6,7 @@ use crate::program_run::scenarios::ProgramScenario;
 use crate::scene::run_view::news::Subject;
 use crate::scene::run_view::options::Motion;
 
+use crate::demo::figure::spec::FigureSpec;
 use crate::model::{IndicationKind, ProcessId, RoleStyle};
 use crate::player::run_page::story::Story;
 use crate::sim::{EventKind, Plan, World};
@@ -25,6 +26,8 @@ pub struct Live {
     pub held_target: Option<ProcessId>,
     /// Whether the recording ends at the live edge, the furthest moment that was shown. Other views record ahead.
     pub ends_at_edge: bool,
+    /// Events that the Timeline keeps in view while the playhead is on the last of them.
+    pub first_view: Vec<u32>,
 }
 
 /// A sentence about one event, which stays in the headline until what it describes has changed.
@@ -78,8 +81,8 @@ pub struct Experiment {
     pub starts_at: u32,
     pub ends_at: u32,
     pub story: Rc<Story>,
-    /// The speed of a guide's figure, in simulated microseconds a second.
-    pub figure_speed: Option<u64>,
+    /// It's there if the experiment is a guide's figure.
+    pub figure: Option<Rc<FigureSpec>>,
 }
 
 impl Experiment {

@@ -1,9 +1,7 @@
 //! How fast the clock runs: the speeds on offer, how long it holds, and how it hurries through a gap.
 
-use crate::model::words::with_commas;
 use crate::sim::play::typical_delay;
 
-use super::experiment;
 use crate::model::SECOND;
 use crate::player::lookup::messages_in_flight;
 use crate::player::run::playback::Stop;
@@ -49,8 +47,6 @@ pub(super) const EASE_MICROS: u64 = 300_000;
 
 /// An algorithm that is about load runs this many times faster.
 const LOAD_SPEEDUP: u64 = 10;
-/// A figure of any other algorithm runs at most this many times faster, so that its messages can be followed.
-const MAX_FIGURE_SPEEDUP: u64 = 4;
 /// While it eases, the clock keeps at least this percentage of its speed.
 const MIN_EASE_PERCENT: u64 = 20;
 
@@ -82,9 +78,6 @@ pub fn nearest_speed(shown: &Shown, micros_per_second: u64) -> usize {
 
 /// The speed at 1× on the way to the next key step, or to wherever else the clock has to stop.
 fn stretch_speed(shown: &Shown) -> u64 {
-    if let Some(speed) = experiment::current(shown).and_then(|experiment| experiment.figure_speed) {
-        return speed;
-    }
     let event = shown.playback.event;
     let usual = usual_speed(shown.recording());
     let Some(story) = story(shown) else { return usual };
@@ -123,14 +116,6 @@ pub(super) fn min_gap(shown: &Shown) -> u64 {
     if moves_by_steps { usual_speed(shown.recording()) * MIN_STEP_MICROS / SECOND } else { 0 }
 }
 
-pub fn speed_text(speed: u64) -> String {
-    match speed {
-        ..SECOND => format!("{}× slower", with_commas(SECOND / speed.max(1))),
-        SECOND => "Real time".to_owned(),
-        _ => format!("{}× faster", speed / SECOND),
-    }
-}
-
 /// How long the clock holds for this headline, in real microseconds.
 pub(crate) fn hold_micros(shown: &Shown, headline: &str) -> u64 {
     let word_count = headline.split_whitespace().count() as u64;
@@ -154,14 +139,6 @@ pub(super) fn hurry(shown: &Shown, gap: u64) -> u64 {
 
 fn hurry_in(gap: u64, usual_speed: u64) -> u64 {
     gap.div_ceil(MAX_GAP_MICROS * usual_speed / SECOND).max(1)
-}
-
-/// The speed at which a figure gets from the event `from` to the end of this recording in about `real_micros`.
-pub(crate) fn speed_to_fit(recording: &Recording, from: u32, real_micros: u64) -> u64 {
-    let usual = usual_speed(recording);
-    let distance = distance(recording, (from, recording.last()), 0);
-    let fastest = if is_about_load(recording) { u64::MAX } else { MAX_FIGURE_SPEEDUP * usual };
-    (distance.saturating_mul(SECOND) / real_micros.max(1)).clamp(usual, fastest)
 }
 
 /// The percentage of its speed at which the clock runs now. `distance` is the real time that it would take to reach the
