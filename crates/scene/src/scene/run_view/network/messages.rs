@@ -358,6 +358,15 @@ impl Network<'_> {
         Some((free.unwrap_or(places[0]), age))
     }
 
+    /// At a key step, the labels make way for the cross of a loss. This takes the lost messages out of `flights`.
+    pub(super) fn draw_crosses_first(&mut self, list: &mut DisplayList, flights: &mut Vec<Flight>) {
+        for flight in flights.extract_if(.., |flight| matches!(flight.stage, Stage::Lost(_))) {
+            let Some((at, age)) = self.cross_of(&flight) else { continue };
+            self.draw_cross(list, at, age);
+            self.labels.block(Rect::centred(at, 0.0, 0.0).inflate(12.0 * self.layout.scale()));
+        }
+    }
+
     pub(super) fn draw_messages(&mut self, list: &mut DisplayList, flights: &[Flight]) {
         let (scale, is_too_fast) = (self.layout.scale(), self.is_too_fast());
         let trail_length = if self.layout.is_crowd { 30.0 } else { 14.0 };

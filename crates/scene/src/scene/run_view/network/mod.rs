@@ -243,6 +243,9 @@ impl<'a> Network<'a> {
         self.draw_keys(list);
         // At a key step, its own message gets the first choice of a place.
         let (first, later) = traces.split_at(usize::from(self.lit.is_some()).min(traces.len()));
+        if self.hides_other_messages() {
+            self.draw_crosses_first(list, &mut flights);
+        }
         if self.lit.is_some() {
             traces.iter().for_each(|trace| trace.keep_clear(&mut self.labels));
         }

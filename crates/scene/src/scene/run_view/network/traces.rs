@@ -50,7 +50,7 @@ enum Reason {
     Recent,
     /// It caused the key step.
     Cause,
-    /// The key step has just sent it.
+    /// The key step has just sent it, or lost it.
     Effect,
     /// It caused the earlier key step with this number.
     EarlierStep(usize),
@@ -159,6 +159,11 @@ impl Network<'_> {
         if ahead.len() <= MAX_AHEAD {
             candidates.extend(ahead);
         }
+
+        // The cross of a loss needs its way too, or it would seem to belong to the nearest process.
+        let own = input.recording.row(input.event).map(|row| row.message).filter(|serial| lit.has_message(*serial));
+        let is_lost = |it: &Candidate| matches!(known_fate(input, &it.row), Fate::Lost(_));
+        candidates.extend(own.and_then(|serial| candidate(serial, Reason::Effect)).filter(is_lost));
 
         // An old message explains nothing in a blur of others.
         let ending = self.options.spotlight_at(input).and_then(|spotlight| spotlight.ending.as_ref());
@@ -279,7 +284,7 @@ impl Network<'_> {
             };
             let line = if is_lie { zigzag_along(way) } else { way.line(0.0, 1.0) };
             list.faded(opacity * calmness, |list| draw_arrow(list, line, stroke, (way, head * scale)));
-            if *reason == Reason::Effect {
+            if *reason == Reason::Effect && row.sent == self.input.event {
                 let sentence = sentence::message_in_flight(self.input, row);
                 list.hit(HitShape::Rect(Rect::centred(way.at(0.5), 28.0, 28.0)), HitTarget::Message(*serial), sentence);
             }

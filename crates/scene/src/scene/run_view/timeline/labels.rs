@@ -374,7 +374,9 @@ impl<'a> Labeler<'a> {
         let candidate = |((x, y), order): (&(f32, f32), u8)| {
             let area = self.placer.inside(Rect::centred(mark.at + pt(x * reach.x, y * reach.y), width, height));
             // A timestamp would be read as that of the event that is nearest to it, and so would a caption where events crowd.
-            let is_ambiguous = self.is_timestamp(mark) || self.geometry.axis.has_clock_ticks && !is_current;
+            let is_ambiguous = self.is_timestamp(mark)
+                || (self.geometry.axis.has_clock_ticks || self.options.spotlight_at(self.input).is_some())
+                    && !is_current;
             let is_misleading = is_ambiguous && self.is_nearer_to_another(area.centre(), mark);
             (area, if is_misleading { f32::INFINITY } else { 0.08 * f32::from(order) })
         };

@@ -171,7 +171,9 @@ pub(super) fn draw_layered(
     let (placed, callouts) =
         labels::Labeler { input, outline, options, geometry: at_rest, arrows: resting.0, marks: resting.1, placer }
             .place();
-    let area_of = |label: &labels::Label| label.moved_area((&arrows, &marks), &geometry);
+    let lit_mark = marks.iter().find(|mark| mark.event == input.event && lit.is_some());
+    let area_of =
+        |label: &labels::Label| Some(beside(label.moved_area((&arrows, &marks), &geometry)?, lit_mark, &geometry));
     let is_timestamp = |label: &&labels::Label| matches!(label.target, HitTarget::Event(event) if outline.step(event).is_some_and(|step| step.is_timestamp));
     timestamps.extend(placed.iter().filter(is_timestamp).filter_map(area_of));
     let mut starts = Vec::new();
@@ -180,15 +182,14 @@ pub(super) fn draw_layered(
         starts.push((HitTarget::Event(callout.event), list.items.len()));
         taken.extend(callout.draw(list, &marks, &geometry));
     }
-    // At a key step, the picture stands still for long enough to leave out any label that is in the way.
-    let current = marks.iter().find(|mark| mark.event == input.event && lit.is_some());
-    taken.extend(current.map(|mark| Rect::centred(mark.at, 4.0, 4.0)));
-    for label in &placed {
+    // A message that has faded needs no name.
+    for label in placed.iter().filter(|it| !matches!(it.target, HitTarget::Message(_)) || opacity_of(it.target) == 1.0)
+    {
         starts.push((label.target, list.items.len()));
         let Some(area) = area_of(label) else { continue };
-        // A label that has moved onto a timestamp gives way to it.
+        // A label that has moved onto a timestamp gives way to it, and at a key step to any other.
         let obstacles = if lit.is_some() { &taken } else { &timestamps };
-        if !is_moving || is_timestamp(&label) || !obstacles.iter().any(|other| other.intersects(&area.inflate(-1.0))) {
+        if !is_moving || is_timestamp(&label) || !obstacles.iter().any(|other| other.intersects(&area)) {
             list.faded(opacity_of(label.target), |list| label.draw(list, area, &arrows, geometry.plot));
             taken.push(area);
         }
@@ -202,15 +203,28 @@ pub(super) fn draw_layered(
     let uncaptioned =
         marks.iter().filter(|mark| !starts.iter().any(|(target, _)| *target == HitTarget::Event(mark.event)));
     let holder = holder_symbol(input, &geometry, &marks);
-    let mut usual =
-        symbols(input, &arrows, holder.into_iter().chain(uncaptioned.filter_map(|mark| mark.symbol(input))));
-    // One symbol can't have two meanings, and the overlay's is the one that the user has asked for.
-    let is_taken = |kind: &GlyphKind| added.iter().any(|it| matches!(it, Symbol::Relation(taken, ..) if taken == kind));
-    usual.retain(|symbol| !matches!(symbol, Symbol::Event(kind, ..) if is_taken(kind)));
-    added.append(&mut usual);
+    let usual = symbols(input, &arrows, holder.into_iter().chain(uncaptioned.filter_map(|mark| mark.symbol(input))));
+    append_unambiguous(&mut added, usual);
     let has_yellow = marks.iter().any(|mark| mark.is_highlighted && mark.event == input.event);
     added.extend((has_yellow && crowding::is_watched(input, options, &geometry)).then_some(Symbol::ThisStep));
     (added, starts)
+}
+
+/// The label of a message that has only just left would cover the event that sent it, so it moves on along time.
+fn beside(area: Rect, mark: Option<&events::Mark>, geometry: &Geometry) -> Rect {
+    let Some(mark) = mark.filter(|mark| area.distance(mark.at) < 2.0) else { return area };
+    let gap = mark.radius(geometry.sizes.scale) + 3.0;
+    match geometry.is_vertical() {
+        true => Rect { y: mark.at.y + gap, ..area },
+        false => Rect { x: (mark.at.x + gap).min(geometry.plot.right() - area.w), ..area },
+    }
+}
+
+/// One symbol can't have two meanings, and the overlay's, in `added`, is the one that the user has asked for.
+fn append_unambiguous(added: &mut Vec<Symbol>, mut usual: Vec<Symbol>) {
+    let is_taken = |kind: &GlyphKind| added.iter().any(|it| matches!(it, Symbol::Relation(taken, ..) if taken == kind));
+    usual.retain(|symbol| !matches!(symbol, Symbol::Event(kind, ..) if is_taken(kind)));
+    added.append(&mut usual);
 }
 
 /// Makes the arrows and the events clickable. The hits from `first_hit` on end at the edge of the plot, except the events'.

@@ -66,7 +66,8 @@ pub(super) fn opacity(input: &SceneInput<'_>, options: &RunOptions, lit: &Lit, t
     match target {
         HitTarget::Message(serial) => {
             let is_kept = input.recording.message(serial).is_some_and(|row| options.kept_in_view.contains(&row.ended));
-            if is_kept || lit.has_message(serial) { 1.0 } else { lit.rest }
+            // Older arrows are already pale.
+            if is_kept || lit.has_message(serial) { 1.0 } else { lit.rest.sqrt() }
         }
         HitTarget::Event(event) if !options.kept_in_view.contains(&event) => {
             input.recording.row(event).and_then(|row| row.at_process()).map_or(1.0, |process| lit.opacity_of(process))
