@@ -43,7 +43,11 @@ struct Props {
 
 #[function_component]
 fn Cluster(Props { is_covered }: &Props) -> Html {
-    let session = use_memo((), |()| home_player().map(session_of));
+    let session = use_memo((), |()| {
+        let mut player = home_player()?;
+        player.playback.playing &= !browser::prefers_reduced_motion();
+        Some(session_of(player))
+    });
     html! {
         <div class="cluster">
             if let Some(session) = (*session).clone() {

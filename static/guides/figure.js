@@ -9,7 +9,12 @@ globalThis.orreryFigures = (() => {
   const timers = new WeakMap();
 
   const stepsOf = (/** @type {Element} */ figure) => [...figure.querySelectorAll(".steps > li, .tables > li")];
-  const currentStep = (/** @type {Element} */ figure) => stepsOf(figure).findIndex((step) => step.hasAttribute("aria-current"));
+
+  /** The index of the current step, or -1. Once a figure has a player, that has the steps on its track. */
+  function currentStep(/** @type {Element} */ figure) {
+    const track = figure.querySelector(".player")?.shadowRoot?.querySelectorAll(".story button");
+    return [...(track ?? stepsOf(figure))].findIndex((step) => step.hasAttribute("aria-current"));
+  }
 
   /** Shows the step with this index, if there is one. */
   function show(/** @type {Element} */ figure, /** @type {number} */ index) {
@@ -38,7 +43,7 @@ globalThis.orreryFigures = (() => {
 
   function announce(/** @type {Element} */ figure, /** @type {number} */ index) {
     const steps = stepsOf(figure);
-    const spoken = Object.assign(document.createElement("span"), { className: "unseen", textContent: `. ${steps[index] ? textOf(steps[index]) : "The start."}` });
+    const spoken = Object.assign(document.createElement("span"), { className: "unseen", textContent: `. ${textOf(steps[index])}` });
     figure.querySelector("output")?.replaceChildren(`Step ${index + 1} of ${steps.length}`, spoken);
   }
 

@@ -13,6 +13,8 @@ globalThis.orreryLiveFigures = (() => {
   let active;
   /** The process or the message whose name the reader points at in the text. */
   let pointedName = "";
+  /** After a panic, the program can't be called again. */
+  let hasCrashed = false;
 
   const share = (/** @type {Element | undefined} */ figure) => (figure && shares.get(figure)) ?? 0;
   const specOf = (/** @type {HTMLElement} */ figure) => /** @type {{ algorithm: string, steps: number[] }} */ (JSON.parse(figure.dataset.live ?? ""));
@@ -79,6 +81,7 @@ globalThis.orreryLiveFigures = (() => {
     console.warn(error);
     players.get(figure)?.host.remove();
     players.delete(figure);
+    figure.classList.remove("alive");
     figure.append(Object.assign(document.createElement("small"), { className: "failure", textContent: "The live figure couldn't be loaded." }));
   }
 
@@ -87,6 +90,7 @@ globalThis.orreryLiveFigures = (() => {
     figure.ariaBusy = "true";
     figure.querySelector(".failure")?.remove();
     try {
+      if (hasCrashed) throw new Error("Reload the page to play its figures again.");
       mount(figure, await orreryGuideProgram.load(root, specOf(figure).algorithm));
     } catch (error) {
       fallBackToStill(figure, error);
@@ -131,6 +135,15 @@ globalThis.orreryLiveFigures = (() => {
     }
     page.addEventListener("pointerover", point);
     page.addEventListener("pointerout", point);
+
+    // The program draws and plays after its call has returned, so its panics arrive here.
+    const fallBackOnPanic = (/** @type {unknown} */ error) => {
+      if (!(error instanceof WebAssembly.RuntimeError)) return;
+      hasCrashed = true;
+      for (const figure of [...players.keys()]) fallBackToStill(figure, error);
+    };
+    addEventListener("error", (event) => fallBackOnPanic(event.error));
+    addEventListener("unhandledrejection", (event) => fallBackOnPanic(event.reason));
 
     // A canvas doesn't follow the theme by itself.
     new MutationObserver(() => players.forEach((_, figure) => update(figure))).observe(document.documentElement, { attributeFilter: ["data-theme"] });

@@ -12,7 +12,7 @@ use orrery_player::player::run_page::playground::headline;
 use orrery_player::player::run_page::story::story;
 use orrery_scene::scene::draw::display_list::{DisplayList, DrawItem, Fill, HitTarget, ItemGroup, Stroke};
 use orrery_scene::scene::draw::path::Rect;
-use orrery_scene::scene::draw::theme::{Hue, Theme, Tone};
+use orrery_scene::scene::draw::theme::{Hue, Tone};
 use orrery_scene::scene::input::scene_input::Selection;
 use orrery_scene::scene::run_view::RunPicture;
 use orrery_scene::scene::run_view::heading::split_names;
@@ -57,28 +57,6 @@ fn picture(player: &Player, (screen, size): (Screen, (f32, f32))) -> RunPicture 
         let picture = player.draw_picture(&input, &outline(player), &options, size);
         if !player.caches.is_chart_behind.take() {
             return picture;
-        }
-    }
-}
-
-#[test]
-fn dump() {
-    let Ok(folder) = std::env::var("DUMP") else { return };
-    let only = std::env::var("ONLY").unwrap_or_default();
-    let window = WINDOWS[std::env::var("WINDOW").map_or(0, |it| it.parse().unwrap())];
-    for entry in catalog::loaded().iter().filter(|it| only.is_empty() || only.split(',').any(|id| id == it.card.id)) {
-        let mut player = first_story(entry.card.id);
-        for (index, step) in key_steps(&player).into_iter().enumerate() {
-            go_to(&mut player, step);
-            let list = picture(&player, window).list;
-            let theme = if std::env::var("DARK").is_ok() { Theme::Dark } else { Theme::Light };
-            let svg = orrery_scene::paint::svg::element(
-                &list,
-                &orrery_scene::paint::colours::Colours::of(theme),
-                &Default::default(),
-            );
-            let text = format!("{}\n{}\n{step}\n{svg}", headline::title(&player), headline::text(&player).0);
-            std::fs::write(format!("{folder}/{}.{:02}.txt", entry.card.id, index + 1), text).unwrap();
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
-use web_sys::Element;
+use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use super::footer::{HostButtons, bar};
@@ -27,7 +27,6 @@ pub fn session_of(player: Player) -> SharedSession {
     let mut session = Session::from(player);
     session.workspace.keymap = Keymap::read(&browser::stored_keymap());
     session.view.reduces_motion = browser::prefers_reduced_motion();
-    session.playback.playing &= !session.view.reduces_motion;
     SharedSession::new(session.into())
 }
 
@@ -74,6 +73,9 @@ pub struct CompactPlayer {
     is_loading: bool,
     /// A screen reader would never stop talking if it announced a run that the user hasn't touched.
     is_touched: bool,
+    section: NodeRef,
+    /// Whether the focus was in the player at the latest message, which may remove the button that had it.
+    had_focus: bool,
     _font_listener: Option<EventListener>,
 }
 
@@ -90,6 +92,8 @@ impl Component for CompactPlayer {
             waiting: None,
             is_loading: false,
             is_touched: false,
+            section: NodeRef::default(),
+            had_focus: false,
             _font_listener: fonts
                 .map(|fonts| EventListener::new(&fonts, "loadingdone", move |_| link.send_message(Message::Repaint))),
         }
@@ -132,6 +136,7 @@ impl Component for CompactPlayer {
         } else if self.stage.animation.is_none() {
             self.stage.start_animation(render);
         }
+        self.keep_focus();
         browser::sync_selects();
         self.stage.refresh(ctx.props().theme.unwrap_or_else(browser::theme));
         if let Some(picture) = self.stage.picture.borrow_mut().as_mut() {
@@ -160,6 +165,8 @@ impl Component for CompactPlayer {
         };
         let (player, announcement) = player(&self.stage, parts, None, &link.callback(Message::Pointer), dispatch);
 
+        let tool_classes = tools::drawer().map(|drawer| (drawer.page_classes)(session.calm_run()));
+
         // The key has to be claimed during its event, before the page around the player sees it.
         let shared = self.stage.session.clone();
         let onkeydown = link.batch_callback(move |event: KeyboardEvent| {
@@ -168,7 +175,7 @@ impl Component for CompactPlayer {
             Some(Message::Input(input))
         });
         html! {
-            <section class="main is-simple is-compact" data-theme={props.theme.map(Theme::name)} aria-label={props.name.clone()} tabindex="-1"
+            <section ref={self.section.clone()} class={classes!("main", "is-simple", "is-compact", tool_classes)} data-theme={props.theme.map(Theme::name)} aria-label={props.name.clone()} tabindex="-1"
                 {onkeydown} onpointerenter={link.callback(|_| Message::Approach)} onpointerdown={link.callback(|_| Message::Approach)}
                 onfocusin={link.callback(|_| Message::Approach)}>
                 <div class="under">{ player }</div>
@@ -191,6 +198,8 @@ impl CompactPlayer {
             return self.load_tools(ctx);
         }
 
+        self.had_focus =
+            self.section.cast::<Element>().is_some_and(|section| section.matches(":focus-within") == Ok(true));
         self.is_touched |= handling.changes_address;
         let mut session = self.stage.session.borrow_mut();
         session.view.reduces_motion = browser::prefers_reduced_motion();
@@ -201,6 +210,13 @@ impl CompactPlayer {
         if !handling.keeps_tooltip {
             self.stage.clear_hover();
         }
+    }
+
+    /// The player only gets keys while it has the focus, which falls to the page if a button disappears.
+    fn keep_focus(&mut self) -> Option<()> {
+        let is_lost =
+            std::mem::take(&mut self.had_focus) && browser::document()?.active_element()?.tag_name() == "BODY";
+        self.section.cast::<HtmlElement>().filter(|_| is_lost)?.focus().ok()
     }
 
     /// The cards, *Split…*, and the clocks' switch come with the tools.
@@ -226,7 +242,12 @@ fn input_of_key(session: &Session, event: &KeyboardEvent) -> Option<Input> {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let has_command_key = event.ctrl_key() || event.meta_key();
     let is_turned_off = key.chars().count() == 1 && key != " " && !has_command_key && !browser::uses_single_keys();
-    if event.alt_key() || is_turned_off || key != "Escape" && browser::consumes_key(target, &key) {
+    // The player is part of a longer page, which has to stay scrollable.
+    let scrolls = match key.as_str() {
+        "ArrowUp" | "ArrowDown" => !session.has_card(),
+        other => ["PageUp", "PageDown", "Home", "End"].contains(&other),
+    };
+    if event.alt_key() || scrolls || is_turned_off || key != "Escape" && browser::consumes_key(target, &key) {
         return None;
     }
     let key = if has_command_key { format!("Ctrl+{}", key.to_ascii_lowercase()) } else { key };

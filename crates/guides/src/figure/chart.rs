@@ -50,7 +50,7 @@ pub(crate) fn chart(writer: &mut Writer<'_>, text: &str, line: usize, number: us
         writer.pictures.push((format!("figure-{number}-{screen}"), picture));
     }
     Some(format!(
-        "<figure id=\"figure-{number}\" class=\"run\"><figcaption><span>Figure {number}</span> {caption}</figcaption>{body}\
+        "<figure id=\"figure-{number}\" class=\"run\"><figcaption><span class=\"figure-number\">Figure {number}</span> {caption}</figcaption>{body}\
          <div class=\"bar\"><div class=\"actions\"><a class=\"button\" href=\"{}{}\">{}Open the charts</a></div></div>\
          </figure>\n",
         writer.page.root(),

@@ -312,6 +312,16 @@ fn every_figure_is_a_story_with_its_written_steps_that_ends_on_its_caption() {
 }
 
 #[test]
+fn a_figure_has_only_the_columns_that_its_block_names() {
+    let block =
+        "algorithm: paxos\nscenario: two-proposers\nfrom: 1\nto: 1\nstate: chosen\ncaption: A.\n1 request: B.\n";
+    let mut player = open(&spec_of(&FigureBlock::read(block, 1, &mut Default::default()).unwrap()).unwrap());
+    go_to(&mut player, 1);
+    let drawn = format!("{:?}", live_picture(&player, Screen::Laptop, SIZE).items);
+    assert_eq!(["chosen", "promised"].map(|heading| drawn.contains(heading)), [true, false]);
+}
+
+#[test]
 fn a_figure_omits_the_phases_and_the_roles_only_if_its_block_says_so() {
     let draws = |omit: &str| {
         let block =

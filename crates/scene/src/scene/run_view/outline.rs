@@ -173,6 +173,12 @@ impl Outline {
                 samples =
                     Samples::new(chosen_columns(recording, &self.choice)).with_needed(recording, &self.choice.needed);
                 if let Some(trial) = &self.choice.trial {
+                    // A guide's figure has exactly the columns that its author has chosen.
+                    if self.choice.only.is_empty() {
+                        samples.add_main_columns(recording.algorithm().view_spec().columns);
+                    } else {
+                        samples.columns.iter_mut().for_each(|column| column.is_main = true);
+                    }
                     experiment_hops = trial.run(recording, &mut samples);
                 }
             }

@@ -61,7 +61,6 @@ fn run(recording: &Recording, experiment: Option<&Rehearsal>, samples: &mut Samp
     let experiment = experiment.filter(|it| it.has_settings_of(recording.plan()));
     let plan = experiment.map_or(recording.plan(), |it| &it.plan);
     let mut trial = Recording::new(algorithm.clone(), plan.clone(), Vec::new());
-    samples.add_main_columns(algorithm.view_spec().columns);
 
     for process in ProcessId::all(plan.processes) {
         sample(samples, None, trial.head(), process);

@@ -23,7 +23,8 @@ pub fn draw(shown: &Shown, now: Time, options: &RunOptions, picture: &mut RunPic
     let pane = picture.geometry.table;
     let room = pt(pane.w, pane.h);
     let zoom = picture.geometry.magnification * if options.screen == Screen::Room { ROOM_ZOOM } else { 1.0 };
-    let chart = read_chart(shown, options.is_exported, |chart| chart_pane(chart, room, zoom, now));
+    let is_exported = options.is_exported && !shown.view.looks.is_compact;
+    let chart = read_chart(shown, is_exported, |chart| chart_pane(chart, room, zoom, now));
     picture.list.place(chart.unwrap_or_else(|| remark_pane(MEASURING, room, zoom)), pt(pane.x, pane.y));
 }
 

@@ -52,7 +52,7 @@ use crate::scene::input::palette::Palette;
 use crate::scene::input::scene_input::SceneInput;
 use crate::scene::words::generic::message_name;
 use crate::scene::words::sentence;
-use arrows::{Arrow, Ending};
+use arrows::{Arrow, Ending, Relevance};
 use placer::Placer;
 
 /// Something that is drawn with the diagram. Each method returns the symbols that the legend has to explain.
@@ -141,16 +141,7 @@ pub(super) fn draw_layered(
         if !geometry.axis.is_dense {
             lanes::draw(list, input, options, &geometry, &worlds, &mut placer);
         }
-        let least = crowding::least_highlighted(input, options, &geometry);
-        for arrow in arrows.iter().filter(|arrow| arrow.relevance >= least) {
-            arrow.draw_highlight(list, geometry.sizes.scale);
-        }
-        // Of the messages that leave together, the first is what the step is about, so it goes on top.
-        for together in arrows.chunk_by(|one, other| (one.from, one.relevance) == (other.from, other.relevance)) {
-            for arrow in together.iter().rev() {
-                list.faded(opacity_of(HitTarget::Message(arrow.serial)), |list| arrow.draw(list, geometry.sizes.scale));
-            }
-        }
+        draw_arrows(list, &arrows, crowding::least_highlighted(input, options, &geometry), &geometry, &opacity_of);
         marks.iter().for_each(|mark| mark.draw(list, geometry.sizes.scale));
         stamps.iter().for_each(|stamp| stamp.draw(list, geometry.sizes.scale));
     });
@@ -208,6 +199,25 @@ pub(super) fn draw_layered(
     let has_yellow = marks.iter().any(|mark| mark.is_highlighted && mark.event == input.event);
     added.extend((has_yellow && crowding::is_watched(input, options, &geometry)).then_some(Symbol::ThisStep));
     (added, starts)
+}
+
+/// Draws the arrows, with yellow under those that are at least as relevant as `least`.
+fn draw_arrows(
+    list: &mut DisplayList,
+    arrows: &[Arrow],
+    least: Relevance,
+    geometry: &Geometry,
+    opacity_of: &dyn Fn(HitTarget) -> f32,
+) {
+    for arrow in arrows.iter().filter(|arrow| arrow.relevance >= least) {
+        arrow.draw_highlight(list, geometry.sizes.scale);
+    }
+    // Of the messages that leave together, the first is what the step is about, so it goes on top.
+    for together in arrows.chunk_by(|one, other| (one.from, one.relevance) == (other.from, other.relevance)) {
+        for arrow in together.iter().rev() {
+            list.faded(opacity_of(HitTarget::Message(arrow.serial)), |list| arrow.draw(list, geometry.sizes.scale));
+        }
+    }
 }
 
 /// The label of a message that has only just left would cover the event that sent it, so it moves on along time.
