@@ -29,7 +29,7 @@ const KEYS: [&str; 13] = [
     "caption",
 ];
 /// What a derived guide can leave out until its text has introduced it.
-const OMITTABLE: [&str; 2] = ["phases", "roles"];
+const OMITTABLE: [&str; 3] = ["phases", "roles", "tags"];
 const MAX_STEPS: usize = 4;
 
 const VIEWS: [(&str, View); 3] =
@@ -105,9 +105,16 @@ impl<'a> FigureBlock<'a> {
         let omitted = each_item(&fields, "omit", mistakes, |name| {
             OMITTABLE.into_iter().find(|known| *known == name).ok_or_else(|| unknown("part", name, OMITTABLE))
         });
-        let [omits_phases, omits_roles] = OMITTABLE.map(|name| omitted.contains(&name));
+        let [omits_phases, omits_roles, omits_tags] = OMITTABLE.map(|name| omitted.contains(&name));
         let scenario_id = Some(scenario.value.to_owned());
-        let choice = ColumnChoice { scenario: scenario_id, only, omits_phases, omits_roles, ..ColumnChoice::default() };
+        let choice = ColumnChoice {
+            scenario: scenario_id,
+            only,
+            omits_phases,
+            omits_roles,
+            omits_tags,
+            ..ColumnChoice::default()
+        };
         let outline = Outline::of(recording, &choice, last);
         let lanes = LaneOrder::of(&chosen_lanes, recording.plan().processes);
         Some(FigureBlock {

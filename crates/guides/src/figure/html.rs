@@ -94,6 +94,7 @@ pub(super) fn spec_of(block: &FigureBlock<'_>) -> Result<FigureSpec, String> {
         is_to_scale: block.is_to_scale,
         omits_phases: block.outline.choice().omits_phases,
         omits_roles: block.outline.choice().omits_roles,
+        omits_tags: block.outline.choice().omits_tags,
     })
 }
 

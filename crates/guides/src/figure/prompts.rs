@@ -322,6 +322,19 @@ fn a_figure_has_only_the_columns_that_its_block_names() {
 }
 
 #[test]
+fn a_figure_can_leave_out_the_ballots_in_its_cells_and_messages() {
+    let has_ballot = |omit: &str| {
+        let block = format!(
+            "algorithm: paxos\nscenario: majority-of-votes\nfrom: 1\nto: 6\nstate: accepted\n{omit}caption: A.\n1 request: B.\n"
+        );
+        let mut player = open(&spec_of(&FigureBlock::read(&block, 1, &mut Default::default()).unwrap()).unwrap());
+        go_to(&mut player, 6);
+        format!("{:?}", live_picture(&player, Screen::Laptop, SIZE).items).contains("(1, A)")
+    };
+    assert_eq!(["omit: phases\n", "omit: phases, tags\n"].map(has_ballot), [true, false]);
+}
+
+#[test]
 fn a_figure_omits_the_phases_and_the_roles_only_if_its_block_says_so() {
     let draws = |omit: &str| {
         let block =

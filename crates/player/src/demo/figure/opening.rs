@@ -74,6 +74,7 @@ pub fn opening_figure(algorithm: &str, scenario: Option<&str>) -> Result<Opening
         is_to_scale: false,
         omits_phases: false,
         omits_roles: false,
+        omits_tags: false,
     };
 
     // The stills show what the live figure comes to rest on.

@@ -36,6 +36,7 @@ pub struct FigureSpec {
     pub is_to_scale: bool,
     pub omits_phases: bool,
     pub omits_roles: bool,
+    pub omits_tags: bool,
 }
 
 /// The figure's words, which the page's script takes from the still figure.

@@ -37,9 +37,11 @@ pub struct ColumnChoice {
     pub scenario: Option<String>,
     /// Exactly these columns or variables, if there are any.
     pub only: Vec<String>,
-    /// Whether a figure leaves out the phases or the roles, because its guide hasn't introduced them yet.
+    /// Whether a figure leaves out the phases, the roles, or the tags, because its guide hasn't introduced them yet.
     pub omits_phases: bool,
     pub omits_roles: bool,
+    /// A tag, such as a ballot, is the first field on a message's label and the small print in a cell.
+    pub omits_tags: bool,
     /// Variables that the user has added as columns.
     pub pinned: Vec<String>,
     /// The variables that a violated property reads. They are kept like pinned ones, if the table has values for them.

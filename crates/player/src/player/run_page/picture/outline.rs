@@ -42,6 +42,7 @@ pub fn column_choice(shown: &Shown) -> ColumnChoice {
         only: figure.map(|figure| figure.columns.clone()).unwrap_or_default(),
         omits_phases: figure.is_some_and(|figure| figure.omits_phases),
         omits_roles: figure.is_some_and(|figure| figure.omits_roles),
+        omits_tags: figure.is_some_and(|figure| figure.omits_tags),
         pinned: shown.pins.columns.clone(),
         needed: shown.incident().map(|incident| incident.variables.clone()).unwrap_or_default(),
         follows_moves: shown.incident().is_none(),

@@ -1,7 +1,7 @@
 //! The state table of a picture. With a live clock, its timers keep draining, and a change stays marked for a second.
 
 use super::cells::is_placeholder;
-use super::model::{StateTable, TableCell, table_of};
+use super::model::{StateTable, TableCell, table_of, without_tag};
 use super::plan::TablePlan;
 use crate::model::{ProcessId, Time};
 use crate::scene::input::scene_input::SceneInput;
@@ -69,6 +69,7 @@ fn follow_clock(
                 _ => past
                     .iter()
                     .map(|before| before.cell(&column.column, recording.names()))
+                    .map(|was| if outline.choice().omits_tags { without_tag(was) } else { was })
                     .find(|was| *was != cell.content),
             };
             // A cell that isn't part of this process's own state was blank there all along.

@@ -66,6 +66,16 @@ pub struct TableCell {
     pub states_threshold: bool,
 }
 
+/// A cell without its small print.
+pub(super) fn without_tag(mut cell: StateCell) -> StateCell {
+    match &mut cell {
+        StateCell::Value(item) => item.note.clear(),
+        StateCell::Quorum { subject, .. } => subject.clear(),
+        _ => {}
+    }
+    cell
+}
+
 impl TableCell {
     pub fn new(content: StateCell, was: Option<StateCell>) -> TableCell {
         let was = was.filter(|was| *was != content && content != StateCell::Blank);
@@ -265,8 +275,9 @@ impl TableReader<'_> {
         let cell = |column: &StateColumn| match column.style {
             ColumnStyle::Timer(_) => TableCell::new(reading.cell_or_timer(column, world, process), None),
             _ => {
-                let was = before.map(|before| content(before, column, event - 1));
-                self.with_awaited(TableCell::new(content(reading, column, event), was), process, column)
+                let shown = |cell: StateCell| if self.outline.choice().omits_tags { without_tag(cell) } else { cell };
+                let was = before.map(|before| shown(content(before, column, event - 1)));
+                self.with_awaited(TableCell::new(shown(content(reading, column, event)), was), process, column)
             }
         };
         let pair = |(name, content): &(&'static str, StateCell)| {

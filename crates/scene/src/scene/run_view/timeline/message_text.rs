@@ -51,7 +51,8 @@ pub fn message_summary(recording: &Recording, serial: u32, event: u32) -> String
 /// The key fields of a message, the most important first.
 pub(crate) fn key_fields(recording: &Recording, outline: &Outline, serial: u32, event: u32) -> Vec<LabelPart> {
     let Some(row) = recording.message(serial) else { return Vec::new() };
-    parts_of(recording, row.kind, &known_fields(recording, outline, serial, event))
+    let parts = parts_of(recording, row.kind, &known_fields(recording, outline, serial, event));
+    parts.into_iter().skip(usize::from(outline.choice().omits_tags)).collect()
 }
 
 /// The first key field that was declared for a message, if it is short enough to follow the name, as in "DATA #3".
