@@ -238,3 +238,15 @@ fn messages_give_up_their_colors_where_colors_stand_for_values() {
     assert_eq!(colors("ben-or", 1), [Hue::Slate; 2]);
     assert_eq!(colors("bully", 1), [Hue::Blue; 2]);
 }
+
+#[test]
+fn an_ending_names_the_messages_of_its_key_steps_and_not_whatever_arrived_last() {
+    let mut player = first_story("ring-collect");
+    let ending = *key_steps(&player).last().unwrap();
+    go_to(&mut player, ending);
+    let recording = player.recording();
+    let last = recording.message(recording.row(ending).unwrap().message).unwrap();
+    assert_eq!(recording.algorithm().kinds()[usize::from(last.kind)].name, "ACK");
+    let texts = texts(&player);
+    assert_eq!(["ACK", "ELECTED D"].map(|label| count(&texts, label, false)), [0, 1]);
+}

@@ -36,6 +36,8 @@ pub struct StoryEnding {
     /// The events of the key steps before it, in the order in which the track numbers them.
     pub earlier_steps: Vec<u32>,
     pub recall: Option<Recall>,
+    /// Whether its event only happens to be the last one, and isn't a turning point.
+    pub is_incidental: bool,
 }
 
 /// The earlier key step whose state may be drawn beside an ending.
@@ -68,7 +70,19 @@ impl Lit {
     pub(super) fn of(input: &SceneInput<'_>, outline: &Outline, options: &RunOptions) -> Option<Lit> {
         let spotlight = options.spotlight_at(input)?;
         let palette = Palette::of(input);
-        let causes = causes(input, outline, &palette, spotlight.ending.is_some());
+        let mut causes = causes(input, outline, &palette, spotlight.ending.is_some());
+
+        // A last message or reply would only distract from what an ending says. A longer path is its evidence, unless
+        // that is the earlier network beside it.
+        let own = causes.first().and_then(|serial| input.recording.message(*serial));
+        let is_mentioned = own.is_some_and(|own| is_named(input, own, &spotlight.sentence, &[]));
+        let is_distracting = spotlight.ending.as_ref().is_some_and(|ending| {
+            let recalls_network = options.pane.is_none() && ending.recall.is_some_and(|recall| recall.is_stated);
+            ending.is_incidental && causes.len() <= 2 || recalls_network
+        });
+        if is_distracting && !is_mentioned {
+            causes.clear();
+        }
         let mut processes = named_processes(input, &spotlight.sentence);
         let mut open_messages = effects(input, spotlight, &palette, (&causes, &processes));
 
@@ -183,7 +197,7 @@ fn awaited(input: &SceneInput<'_>, sentence: &str, (causes, lit): (&[u32], &[Pro
 
     // The step itself may be a loss, or an arrival at a process that is down.
     let own = recording.row(now).filter(|row| recording.message(row.message).is_some());
-    serials.extend(own.filter(|_| causes.is_empty()).map(|row| row.message));
+    serials.extend(own.filter(|_| delivered_at(input, now).is_none()).map(|row| row.message));
     serials
 }
 

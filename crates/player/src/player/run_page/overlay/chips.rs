@@ -125,12 +125,17 @@ pub fn chips(shown: &Shown) -> Vec<Chip> {
     chips
 }
 
+/// A compact player has no room for a tool, so asking for one leaves the page.
+fn tool_remedy(shown: &Shown, words: &str) -> String {
+    format!("{words}{}", if shown.view.looks.is_compact { " in the playground" } else { "" })
+}
+
 /// The property that the run has violated.
 pub fn violation_chip(shown: &Shown) -> Option<Chip> {
     let property = violated_property(shown)?;
     Some(Chip {
         label: format!("Violates “{}”", property_label(&shown.world(), property, None)),
-        remedy: "Show why".to_owned(),
+        remedy: tool_remedy(shown, "Show why"),
         icon: GlyphKind::Violation,
         kind: ChipKind::Verdict,
         message: PlayerInput::ShowWhy(property),
@@ -142,7 +147,7 @@ pub fn assumption_chip(shown: &Shown) -> Option<Chip> {
     let assumed = shown.is_changed().then(|| broken_assumption(shown))??;
     Some(Chip {
         label: format!("Assumption “{assumed}” doesn’t hold"),
-        remedy: "Show the settings".to_owned(),
+        remedy: tool_remedy(shown, "Show the settings"),
         icon: GlyphKind::Ignored,
         kind: ChipKind::Verdict,
         message: PlayerInput::Tool(Tool::Settings),

@@ -31,5 +31,7 @@ fn ending(shown: &Shown, story: &Story) -> StoryEnding {
         let stated = experiment.scenario.recalled_event().filter(|event| earlier_steps.contains(event));
         Some(Recall { event: stated.or(earlier_steps.last().copied())?, is_stated: stated.is_some() })
     });
-    StoryEnding { earlier_steps, recall }
+    let landmarks = scripted(shown).map_or(&[][..], |experiment| &experiment.scenario.landmarks);
+    let is_incidental = !landmarks.is_empty() && landmarks.iter().all(|landmark| landmark.event != story.end());
+    StoryEnding { earlier_steps, recall, is_incidental }
 }

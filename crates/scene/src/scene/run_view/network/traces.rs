@@ -356,7 +356,7 @@ impl Network<'_> {
         true
     }
 
-    /// Gives a path the number that its step has on the track.
+    /// Gives a path the number that its step has on the track, and its name if there is room.
     fn number_trace(&mut self, list: &mut DisplayList, trace: &Trace, number: usize) {
         let radius = 0.85 * self.sizes.label().size;
         // Paths tend to cross in their middles.
@@ -366,6 +366,11 @@ impl Network<'_> {
         let label = TextBlock::line([Span::new(number.to_string(), self.sizes.heading(), Tone::Ink1)]);
         label.draw_centered(list, area.centre());
         self.labels.block(area.inflate(2.0));
+
+        let Some(name) = self.short_text(trace.message.serial, &trace.message.row) else { return };
+        let name = TextBlock::line([Span::new(name, self.sizes.heading(), Tone::Ink1)]);
+        let (clearance, toward) = (pt(1.0, 1.0) * (radius + 3.0), trace.way.direction(0.5).perp());
+        self.labels.draw(list, &name, Beside { center: area.centre(), clearance, toward, may_cross: false });
     }
 }
 
