@@ -1,6 +1,7 @@
 //! Moving through a run by key.
 
 use orrery_player::player::run_page::drawer::code::pseudocode;
+use orrery_player::player::run_page::story::story;
 use orrery_session::session::Session;
 use orrery_sim::sim::EventKind;
 
@@ -43,7 +44,8 @@ fn shift_and_an_arrow_go_from_one_key_event_to_the_next() {
 
     let back = step_after(&mut session, &["Shift+ArrowLeft", "Shift+ArrowLeft"]);
     assert_eq!(back, stops[1]);
-    assert!(session.recording().row(back).is_some_and(|row| row.is_interesting()));
+    let story = story(&session).unwrap();
+    assert_eq!(stops[..2], [story.steps[0].event, story.steps[1].event]);
 }
 
 #[test]
