@@ -25,6 +25,12 @@ pub(super) fn fill_with_token(parts: &mut ProcessParts, state: State, has_token:
     parts.fill(fill);
 }
 
+/// The token itself, in the color of its holder.
+pub(super) fn token_cell(state: State) -> PartItem {
+    let style = if state == State::Held { PartStyle::Good } else { PartStyle::Active };
+    PartItem::new("token").style(style).symbol(PartSymbol::Key)
+}
+
 pub(super) fn waiter(text: impl std::fmt::Display) -> PartItem {
     PartItem::new(text).style(PartStyle::Waiting)
 }

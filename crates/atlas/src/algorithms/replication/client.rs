@@ -1,6 +1,7 @@
 //! What replicated services have in common: the roles of the processes, clients that read and write one variable, and
 //! the log of their commands.
 
+use crate::model::Unhashed;
 use crate::sim::prelude::*;
 
 /// Roles of the processes: servers come first, then the process that watches them, and clients last.
@@ -127,12 +128,19 @@ pub struct Client {
     pub number: u32,
     /// The request that has not been answered yet.
     pub open: Option<Request>,
+    /// The last request that was answered, with its value, which only the picture reads.
+    pub last: Unhashed<Option<(Request, u32)>>,
 }
 
 /// Why a client refuses a request while another is open.
 pub const BUSY: &str = "its previous operation is still in progress";
 
 impl Client {
+    /// A client that has restarted, and remembers only the number of its latest command.
+    pub fn restarted(number: u32) -> Client {
+        Client { number, ..Client::default() }
+    }
+
     pub fn begin(&mut self, request: Request) {
         self.number += 1;
         self.open = Some(request);
@@ -145,7 +153,9 @@ impl Client {
 
     /// Ends the open request and returns it; `None` if the answer is to another one.
     pub fn end(&mut self, answer: Answer) -> Option<Request> {
-        if answer.number == self.number { self.open.take() } else { None }
+        let request = self.open.take_if(|_| answer.number == self.number)?;
+        self.last.0 = Some((request, answer.value));
+        Some(request)
     }
 }
 

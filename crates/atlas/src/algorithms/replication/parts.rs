@@ -34,12 +34,11 @@ pub fn command_log(parts: &mut ProcessParts, label: &'static str, log: &[Command
 
 /// What a client is waiting for, or else its last result.
 pub fn client_parts(parts: &mut ProcessParts, client: &Client) {
-    client_fill(parts, client);
-    if client.open.is_none() && client.number > 0 {
-        parts.column("", "");
-    } else {
-        parts.keep_room();
-    }
+    let Some((request, value)) = client.last.filter(|_| client.open.is_none()) else {
+        return client_fill(parts, client);
+    };
+    let verb = if request == Request::Read { "read" } else { "wrote" };
+    parts.fill(PartItem::new(format!("client, {verb} x={value}")).color(value_color(value)).symbol(PartSymbol::Check));
 }
 
 pub fn client_fill(parts: &mut ProcessParts, client: &Client) {

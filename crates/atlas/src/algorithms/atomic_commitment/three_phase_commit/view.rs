@@ -12,7 +12,7 @@ pub const TERMINATING: &str = "Termination protocol";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
-    .layout(NetworkLayout::Columns, &[])
+    .layout(NetworkLayout::Rows, &[])
     .tiers(&[&["coordinator"], &["participant"]])
     .playground(kept_in_experiments(
         &["transactions"],

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::algorithms::replication::parts::SLATE;
-use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
+use crate::sim::{Claim, PartItem, PartStyle, PartSymbol, ProcessParts};
 
 pub(super) fn declare(process: &TwoPhaseCommit, parts: &mut ProcessParts, env: &LocalEnv) {
     parts.place(u32::from(env.me != COORDINATOR));
@@ -45,25 +45,35 @@ pub(super) fn declare(process: &TwoPhaseCommit, parts: &mut ProcessParts, env: &
                 Phase::Decided(outcome) => outcome_item(outcome),
             });
 
-            let open = ["commit?", "abort?"].into_iter().filter(|_| phase == Phase::Prepared);
-            parts.cells("", open.map(|name| PartItem::new(name).pending(true)));
+            if phase == Phase::Prepared {
+                parts.cells("", [yes_vote(), PartItem::new("unknown").under("decision").pending(true)]);
+            }
         }
     }
 }
 
-/// A participant's vote on its latest transaction, which its log no longer shows once it has decided.
+/// A participant's vote on its latest transaction, which its log no longer shows once it has decided. While it's in
+/// doubt, an arrow points to a coordinator that is down.
 pub(super) fn declare_vote(all: &GlobalState<'_, TwoPhaseCommit>, process: ProcessId, parts: &mut ProcessParts) {
     let Some(TwoPhaseCommit::Cohort(cohort)) = all.process(process) else { return };
     let transaction = cohort.latest_transaction();
     let has_refused = matches!(all.process(COORDINATOR), Some(TwoPhaseCommit::Coordinator(coordinator))
     if coordinator.log.latest_transaction == transaction && coordinator.voted_no.contains(&process));
     let has_agreed = all.ghost().voted_yes.get(&transaction).is_some_and(|voters| voters.contains(&process));
-    if has_refused {
+    if cohort.shown_phase() == Phase::Prepared {
+        if !all.is_up(COORDINATOR) {
+            parts.belief(COORDINATOR, PartItem::new("waits for").style(PartStyle::Waiting), Claim::Unjudged);
+        }
+    } else if has_refused {
         parts.fill(PartItem::new("aborted").color(NO_COLOR).symbol(PartSymbol::Cross));
         parts.cells("", [PartItem::new("no").under("vote").color(NO_COLOR)]);
     } else {
-        parts.cells("", has_agreed.then(|| PartItem::new("yes").under("vote").color(2)));
+        parts.cells("", has_agreed.then(yes_vote));
     }
+}
+
+fn yes_vote() -> PartItem {
+    PartItem::new("yes").under("vote").color(2)
 }
 
 /// Magenta, because a no vote isn't an error.

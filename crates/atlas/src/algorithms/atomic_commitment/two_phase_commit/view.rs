@@ -9,7 +9,7 @@ pub const RECOVERING: &str = "Find the outcome";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
-    .layout(NetworkLayout::Rows, &["coordinator", "participants"])
+    .layout(NetworkLayout::Rows, &[])
     .tiers(&[&["coordinator"], &["participant"]])
     .playground(PlaygroundSpec::new().manual().opening(&[(1, A, "commit")]))
     .columns(&[

@@ -5,13 +5,14 @@ use crate::sim::long_lists::cell_items;
 use super::*;
 use crate::algorithms::broadcast::parts::{delivery_order, flag_wrong_order};
 use crate::algorithms::broadcast::words::{ACK_LABEL, BROADCASTING, DELIVERING, HEARTBEAT_LABEL, PING_LABEL};
-use crate::sim::{PartItem, PartStyle, ProcessParts};
+use crate::sim::{NetworkLayout, PartItem, PartStyle, ProcessParts};
 
 impl Appearance for Causal {
     const TAKEAWAY: &'static str =
         "Vector clocks let a process hold a message back until its causes have been delivered.";
     const NEXT: &'static str = "total-order-sequencer";
     const VIEW: ViewSpec = ViewSpec::new()
+        .layout(NetworkLayout::Rows, &[""])
         .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().parameters(&[("relays", 0)]).every(3))
         .columns(&[
@@ -37,6 +38,7 @@ impl Appearance for Causal {
         ]);
 
     fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+        parts.place(0);
         delivery_order(parts, "delivered", &self.delivered, &[]);
         let held = |(sender, message): &(ProcessId, Stamped)| {
             let cause = self.first_missing(*sender, message).map(reliable::broadcast_name);

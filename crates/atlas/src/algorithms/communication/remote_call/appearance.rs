@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
+use crate::sim::{NetworkLayout, PartItem, PartStyle, PartSymbol, ProcessParts};
 
 impl Appearance for RemoteCall {
     const TAKEAWAY: &'static str = "Retrying a call is safe only if the server can recognize duplicates.";
@@ -9,6 +9,7 @@ impl Appearance for RemoteCall {
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Deliver];
 
     const VIEW: ViewSpec = ViewSpec::new()
+        .layout(NetworkLayout::Rows, &[""])
         .settings(include_str!("settings.tsv"))
         .tiers(&[&["idle"], &["server"]])
         .playground(PlaygroundSpec::new().values(RequestValues::Default).every(5))
@@ -34,12 +35,12 @@ impl Appearance for RemoteCall {
         ]);
 
     fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
+        parts.place(0);
         let Stable { number, total, answered } = &self.stable;
-
         if self.is_server {
             let reply = |(client, last): (&ProcessId, &Answered)| {
                 PartItem::new(format!("{client}’s call {}", last.number))
-                    .under(format!("reply: {}", last.result))
+                    .under(format!("saved reply: {}", last.result))
                     .style(PartStyle::Good)
             };
             parts.fill(if options.no_memory {
@@ -48,7 +49,7 @@ impl Appearance for RemoteCall {
                 PartItem::new("server").style(PartStyle::Active).symbol(PartSymbol::Flag)
             });
             parts.gauge("coins charged", PartItem::new(total), (i64::from(*total), 0), None);
-            return parts.cells("remembers", answered.iter().filter(|_| !options.no_memory).map(reply));
+            return parts.cells("", answered.iter().filter(|_| !options.no_memory).map(reply));
         }
 
         let call = |number: &u32| PartItem::new(format!("call {number}"));
@@ -70,19 +71,6 @@ impl Appearance for RemoteCall {
         if ghost.executed_twice.is_some() {
             parts.fill(PartItem::new("charged twice").style(PartStyle::Bad));
         }
-
-        let calls = &ghost.execution_counts;
-        parts.log("executed", calls.len(), |index| {
-            let Some((&(client, number), &count)) = calls.iter().nth_back(calls.len() - 1 - index) else {
-                return PartItem::new("");
-            };
-            let item = PartItem::new(format!("{client}’s call {number}"));
-            match count {
-                0 => item.under("not yet").style(PartStyle::Faint).pending(true),
-                1 => item.under("once").style(PartStyle::Active),
-                _ => item.under(format!("{count} times")).style(PartStyle::Bad),
-            }
-        });
     }
 
     fn state_row(&self, _: &LocalEnv, _: &Options) -> StateRow {

@@ -40,7 +40,11 @@ impl Appearance for ChandraToueg {
         let origin = if self.ts == 0 { "own input".to_owned() } else { format!("from round {}", self.ts) };
         let estimate = PartItem::new(self.x).under(origin).color(value_color(self.x));
         let decision = self.decided.map(|value| PartItem::new(value).under("decision").color(value_color(value)));
-        parts.cells("", [decision.unwrap_or(estimate)]);
+        let suspicion = self.suspected_in.map(|round| {
+            let suspect = PartItem::new(coordinator_of(round, env.process_count));
+            suspect.under("suspected").style(PartStyle::Waiting).symbol(PartSymbol::Question)
+        });
+        parts.cells("", suspicion.into_iter().chain([decision.unwrap_or(estimate)]));
         if coordinator == env.me && self.decided.is_none() {
             parts.column("", "Quorum");
         }

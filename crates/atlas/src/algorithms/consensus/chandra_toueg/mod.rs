@@ -17,6 +17,7 @@ mod view;
 mod words;
 pub use properties::Ghost;
 
+use crate::model::Unhashed;
 use crate::sim::prelude::*;
 
 /// Value that processes agree on. Each begins with one of its own: A with 1, B with 2 …
@@ -38,6 +39,9 @@ pub struct ChandraToueg {
     /// At the coordinator: who has taken its proposal, and who has not.
     #[variable(with = appearance::replies_value)]
     replies: Map<ProcessId, bool>,
+    /// The last round whose coordinator it suspected, which only the picture reads.
+    #[variable(skip)]
+    suspected_in: Unhashed<Option<u32>>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -129,6 +133,7 @@ impl Algorithm for ChandraToueg {
             decided: None,
             estimates: Map::new(),
             replies: Map::new(),
+            suspected_in: Unhashed(None),
         };
         process.begin_round(1, ctx);
         process
@@ -147,6 +152,7 @@ impl Algorithm for ChandraToueg {
     fn on_timer(&mut self, Timer::PatienceOver: Timer, ctx: &mut Ctx<'_>) {
         if self.phase == Phase::Waiting {
             ctx.step(label::SUSPECT);
+            self.suspected_in.0 = Some(self.round);
             ctx.send(coordinator(self.round, ctx), Message::Reply { round: self.round, taken: false });
         } else {
             ctx.step(label::GO_ON);

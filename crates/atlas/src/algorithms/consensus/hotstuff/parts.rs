@@ -27,14 +27,22 @@ pub(super) fn declare(replica: &HotStuff, parts: &mut ProcessParts, env: &LocalE
         let name =
             |entry: &block::Entry| entry.command.map_or(format!("#{}", entry.view), |value| format!("x={value}"));
         let item = PartItem::new(chain.get(index).map(name).unwrap_or_default());
-        if index < committed {
+        // The QC of a block also counts for its ancestors.
+        let certificates = match certified.saturating_sub(index) {
+            0 => "no QC".to_owned(),
+            1 => "1 QC".to_owned(),
+            count => format!("{count} QCs"),
+        };
+        if index + 1 < committed {
             item.style(PartStyle::Good).under("final")
+        } else if index < committed {
+            item.style(PartStyle::Good).under(certificates)
         } else if index < locked {
-            item.style(PartStyle::Active).symbol(PartSymbol::Lock).under("locked")
+            item.style(PartStyle::Active).symbol(PartSymbol::Lock).under(certificates)
         } else if index < certified {
-            item.under("QC")
+            item.under(certificates)
         } else {
-            item.color(3).pending(true).under("new")
+            item.color(3).pending(true).under(certificates)
         }
     };
     parts.log("", chain.len(), block);

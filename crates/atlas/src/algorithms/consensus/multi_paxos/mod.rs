@@ -114,7 +114,7 @@ impl Algorithm for MultiPaxos {
 
     fn on_recover(stable: Stable, ctx: &mut Ctx<'_>) -> Self {
         ctx.step(label::RECOVER);
-        let client = Client { number: stable.client_number, open: None };
+        let client = Client::restarted(stable.client_number);
         let process = MultiPaxos { stable, client, ..MultiPaxos::default() };
         process.restart_leader_timer(ctx);
         process

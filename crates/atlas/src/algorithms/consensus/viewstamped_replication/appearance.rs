@@ -28,6 +28,7 @@ impl Appearance for ViewstampedReplication {
     }
 
     fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+        parts.place(u32::from(matches!(self, ViewstampedReplication::Replica(_))));
         let replica = match self {
             ViewstampedReplication::Replica(replica) => replica,
             ViewstampedReplication::Client { client, .. } => return client_parts(parts, client),
@@ -40,7 +41,7 @@ impl Appearance for ViewstampedReplication {
             Status::Recovering => PartItem::new("recovering").color(SLATE).symbol(PartSymbol::Question),
         });
 
-        command_log(parts, "memory", &replica.log.0, replica.commit);
+        command_log(parts, "", &replica.log.0, replica.commit);
     }
 
     /// A primary must have whatever was committed up to its view.

@@ -117,7 +117,7 @@ impl Algorithm for ViewstampedReplication {
 
     fn on_recover(Stable(number): Stable, ctx: &mut Ctx<'_>) -> Self {
         if ctx.me().0 >= ctx.options().group.0 {
-            return Self::Client { client: Client { number, open: None }, view: 0 };
+            return Self::Client { client: Client::restarted(number), view: 0 };
         }
         if ctx.options().skip_recovery { Self::on_start(ctx) } else { Self::Replica(Replica::upon_restart(ctx)) }
     }

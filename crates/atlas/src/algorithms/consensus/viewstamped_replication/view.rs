@@ -15,7 +15,7 @@ pub(super) const STATE_TRANSFER: &str = "State transfer";
 
 pub(super) const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
-    .layout(NetworkLayout::Circle, &[])
+    .layout(NetworkLayout::Rows, &[])
     .tiers(&[&["client"]])
     .playground(PlaygroundSpec::new().requests(&["write", "read"]).every(15))
     .columns(&[

@@ -194,7 +194,7 @@ impl Algorithm for Zab {
 
 impl Zab {
     fn new(stable: Stable) -> Self {
-        let client = Client { number: stable.client_number, open: None };
+        let client = Client::restarted(stable.client_number);
         Zab { stable, phase: Phase::Looking, delivered: 0, client }
     }
 

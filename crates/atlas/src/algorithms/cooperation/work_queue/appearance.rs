@@ -12,7 +12,7 @@ impl Appearance for WorkQueue {
     const CHARTED: &'static [&'static str] = &["open tasks"];
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
-        .layout(NetworkLayout::Columns, &["", "Workers"])
+        .layout(NetworkLayout::Rows, &[""])
         .tiers(&[&["supervisor"], &["idle"], &["storage"]])
         .playground(PlaygroundSpec::new().every(3).target(C))
         .columns(&[
@@ -45,7 +45,7 @@ impl Appearance for WorkQueue {
         .scenarios(&[ScenarioView::of(&["output-on-disk"]).columns(&["tasks", "task", "on its disk", "Lease"])]);
 
     fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
-        parts.place(u32::from(matches!(self, Self::Worker(_))));
+        parts.place(0);
         match self {
             Self::Supervisor(supervisor) => super::parts::supervisor(parts, supervisor),
             Self::Storage(storage) => super::parts::storage(parts, storage),

@@ -9,7 +9,7 @@ use crate::model::process_parts::MAX_CELLS;
 use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 pub(super) fn supervisor(parts: &mut ProcessParts, supervisor: &Supervisor) {
-    parts.log("tasks", supervisor.tasks.len(), |index| {
+    parts.log("", supervisor.tasks.len(), |index| {
         let id = index as TaskId + 1;
         let name = format!("task {id}");
         match supervisor.tasks.get(&id).map(|task| (task.state, task.token)) {
@@ -22,23 +22,23 @@ pub(super) fn supervisor(parts: &mut ProcessParts, supervisor: &Supervisor) {
     });
 }
 
-/// The cell says how far the worker has come, because it stays after a crash.
+/// The cell stays after a crash, so only the fill says what the worker is doing.
 pub(super) fn worker(parts: &mut ProcessParts, worker: &Worker) {
     let (progress, symbol, lease) = match worker.state {
         WorkerState::Idle => return parts.keep_room(),
         WorkerState::Working(lease) => ("running", PartSymbol::Play, lease),
-        WorkerState::Storing(lease) => ("output sent", PartSymbol::Mail, lease),
+        WorkerState::Storing(lease) => ("storing", PartSymbol::Mail, lease),
         WorkerState::Reporting(lease) => ("reporting", PartSymbol::Check, lease),
     };
-    parts.fill(of_token(format!("worker with token {}", lease.token), lease.token).symbol(symbol));
-    parts.cells("", [of_token(format!("task {}", lease.task), lease.token).under(progress)]);
+    parts.fill(of_token(format!("worker, {progress}"), lease.token).symbol(symbol));
+    parts.cells("", [of_token(format!("task {}", lease.task), lease.token).under(format!("token {}", lease.token))]);
 }
 
 pub(super) fn storage(parts: &mut ProcessParts, storage: &Storage) {
     let count = storage.outputs.len();
     let newest: Vec<(&TaskId, &Output)> = storage.outputs.iter().rev().take(MAX_CELLS).collect();
-    parts.log("stored and paid for", count, |index| match newest.get(count - 1 - index) {
-        Some((id, output)) => of_token(format!("task {id}"), output.token).under(format!("from {}", output.by)),
+    parts.log("", count, |index| match newest.get(count - 1 - index) {
+        Some((id, output)) => of_token(format!("task {id}"), output.token).under(format!("output of {}", output.by)),
         None => PartItem::new(""),
     });
 }

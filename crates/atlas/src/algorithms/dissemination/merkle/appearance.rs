@@ -77,22 +77,22 @@ impl Appearance for Merkle {
         parts.fill(if is_in_sync { fill.style(PartStyle::Good) } else { fill });
 
         let key_item = |key: u32| {
-            let item = PartItem::new(format!("{key:02}"));
             let own = replica.store.get(&key);
+            let version = own.map_or_else(|| "missing".to_owned(), |(number, _)| format!("v{number}"));
+            let item = PartItem::new(key).under(version);
             let others = || all.live().map(|(_, other)| other.store.get(&key));
             if others().any(|version| version > own) {
                 item.color(5).pending(true)
             } else if others().any(|version| version < own) {
                 item.style(PartStyle::Active)
-            } else if own.is_none() {
-                item.style(PartStyle::Faint)
             } else if are_all_up {
                 item.color(2)
             } else {
                 item
             }
         };
-        parts.cells("", (0..KEYS).map(key_item));
+        let is_stored = |key: &u32| all.live().any(|(_, other)| other.store.get(key).is_some());
+        parts.cells("keys", (0..KEYS).filter(is_stored).map(key_item));
     }
 
     fn state_row(&self, _: &LocalEnv, options: &Options) -> StateRow {

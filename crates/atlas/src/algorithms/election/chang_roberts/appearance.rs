@@ -48,18 +48,25 @@ impl Appearance for ChangRoberts {
         words::narrate(step)
     }
 
-    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
-        match self.leader {
-            Some(leader) if leader == self.id => {
-                parts.fill(PartItem::new("leader").style(PartStyle::Good).symbol(PartSymbol::Flag))
+    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
+        let own = self.id;
+        parts.fill(match self.leader {
+            Some(leader) if leader == own => {
+                PartItem::new(format!("ID {own}, leader")).style(PartStyle::Good).symbol(PartSymbol::Flag)
             }
-            _ if self.participant => parts.fill(PartItem::new("")),
-            Some(leader) => parts
-                .fill(PartItem::new(format!("follows ID {leader}")).style(PartStyle::Active).symbol(PartSymbol::Check)),
-            None => {}
-        }
-        parts.gauge("", PartItem::new(format!("ID {}", self.id)), (self.id.into(), 0), None);
-        parts.log("sent", self.sent as usize, |_| PartItem::new("").style(PartStyle::Active).symbol(PartSymbol::Mail));
+            Some(leader) if !self.participant => {
+                PartItem::new(format!("ID {own}, follows {leader}")).style(PartStyle::Active).symbol(PartSymbol::Check)
+            }
+            _ => PartItem::new(format!("ID {own}")),
+        });
+
+        // There is one cell for each ELECTION message that has arrived.
+        let cell = |&id: &u32| match id {
+            _ if id == own => PartItem::new(id).under("came back").style(PartStyle::Good),
+            _ if id < own && !options.no_swallow => PartItem::new(id).under("discarded").lost(true),
+            _ => PartItem::new(id).under("passed on").style(PartStyle::Active),
+        };
+        parts.cells("", self.received.iter().map(cell));
     }
 
     fn role(&self) -> Role {

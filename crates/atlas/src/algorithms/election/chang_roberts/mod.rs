@@ -16,6 +16,8 @@ mod words;
 pub use properties::Ghost;
 
 use crate::links::process_random_below;
+use crate::model::Unhashed;
+use crate::model::process_parts::MAX_CELLS;
 use crate::sim::prelude::*;
 
 /// The identifiers of the textbook's figure, in the direction of the messages from the process that starts.
@@ -29,6 +31,9 @@ pub struct ChangRoberts {
     leader: Option<u32>,
     /// Number of ELECTION messages that it has sent in this election.
     sent: u32,
+    /// The first IDs that it has received in this election, which only the picture reads.
+    #[variable(skip)]
+    received: Unhashed<Vec<u32>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Message)]
@@ -79,7 +84,13 @@ impl Algorithm for ChangRoberts {
     const CARD: Card = card::CARD;
 
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
-        ChangRoberts { id: ctx.options().ids[ctx.me().index()], participant: false, leader: None, sent: 0 }
+        ChangRoberts {
+            id: ctx.options().ids[ctx.me().index()],
+            participant: false,
+            leader: None,
+            sent: 0,
+            received: Unhashed::default(),
+        }
     }
 
     fn on_message(&mut self, _: ProcessId, message: Message, ctx: &mut Context<'_, Self>) {
@@ -121,6 +132,10 @@ impl ChangRoberts {
     fn upon_election(&mut self, id: u32, ctx: &mut Context<'_, Self>) {
         let Options { no_swallow, forget_participant, .. } = *ctx.options();
         ctx.step(label::ELECTION);
+        if self.received.len() < MAX_CELLS {
+            self.received.push(id);
+        }
+
         if id > self.id || no_swallow && id < self.id {
             ctx.step(label::FORWARD);
             self.send_election(id, ctx);
@@ -148,6 +163,7 @@ impl ChangRoberts {
         ctx.step(label::ELECTED);
         self.participant = false;
         self.sent = 0;
+        self.received.clear();
         if id == self.id {
             return ctx.step(label::DONE);
         }

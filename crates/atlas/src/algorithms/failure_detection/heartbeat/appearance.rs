@@ -2,13 +2,14 @@
 
 use super::*;
 use crate::algorithms::parts::suspicions;
-use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts, StatePicture};
+use crate::sim::{NetworkLayout, PartItem, PartStyle, PartSymbol, ProcessParts, StatePicture};
 
 impl Appearance for Heartbeat {
     const TAKEAWAY: &'static str = "No timeout can tell a crashed process from a slow one.";
     const NEXT: &'static str = "phi-accrual";
 
     const VIEW: ViewSpec = ViewSpec::new()
+        .layout(NetworkLayout::Rows, &[])
         .picture("Timeouts")
         .settings(include_str!("settings.tsv"))
         .playground(PlaygroundSpec::new().parameters(&[("class", 1)]))
@@ -50,19 +51,22 @@ impl Appearance for Heartbeat {
         words::narrate(step)
     }
 
-    fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+        // In two rows, the links between neighbors are long enough for a suspicion and a message.
+        parts.place(u32::from(env.me.0 >= env.process_count.div_ceil(2)));
+
         // The timeout is only worth a look once a retracted suspicion has lengthened it.
         let timeout = self.longest_timeout();
         if timeout > options.timeout {
-            let item = PartItem::new(Time(timeout)).style(PartStyle::Active);
-            parts.gauge("timeout", item, (timeout.cast_signed(), 0), None);
-        } else {
-            parts.keep_room();
-        }
-        if self.mistakes > 0 {
+            parts.fill(
+                PartItem::new(format!("now waits {}", Time(timeout))).style(PartStyle::Active).symbol(PartSymbol::Up),
+            );
+        } else if self.mistakes > 0 {
             let noun = if self.mistakes == 1 { "retraction" } else { "retractions" };
             let mistakes = PartItem::new(format!("{} {noun}", self.mistakes));
             parts.fill(mistakes.style(PartStyle::Active).symbol(PartSymbol::Alert));
+        } else {
+            parts.fill(PartItem::new(""));
         }
         suspicions(parts, self.suspected.keys().copied());
     }

@@ -15,7 +15,7 @@ pub(super) fn declare(parts: &mut ProcessParts, node: &Calvin, options: &Options
     // The log continues with the transactions that are waiting for the lock, for their epoch, or for their batch.
     let batched = node.batches.iter().flat_map(|batch| &batch.transactions);
     let waiting: Vec<&Transaction> = node.lock_queue.iter().chain(batched).chain(&node.collected).collect();
-    parts.log("log", node.finished.len() + waiting.len(), |index| {
+    parts.log("input log", node.finished.len() + waiting.len(), |index| {
         let item = match index.checked_sub(node.finished.len()) {
             Some(place) => waiting.get(place).map(|next| cell(next).style(PartStyle::Waiting).pending(true)),
             None => finished_cell(node, index, options),

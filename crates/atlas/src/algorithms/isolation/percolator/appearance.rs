@@ -11,9 +11,9 @@ impl Appearance for Percolator {
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide, IndicationKind::Deliver];
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
-        parts.place(u32::from(matches!(self, Self::Account(_))));
+        parts.place(0);
         match self {
-            Self::Oracle(last) => parts.fill(PartItem::new(format!("oracle, at time {last}"))),
+            Self::Oracle(last) => parts.cells("", [PartItem::new(format!("time {last}")).style(PartStyle::Faint)]),
             Self::Account(account) => super::parts::account(parts, account, env.me),
             Self::Client(client) => super::parts::client(parts, client),
         }

@@ -3,7 +3,7 @@
 use super::client::Phase;
 use super::*;
 use crate::model::process_parts::MAX_CELLS;
-use crate::sim::{Claim, PartItem, PartStyle, PartSymbol, ProcessParts};
+use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 pub(super) fn account(parts: &mut ProcessParts, account: &Account, me: ProcessId) {
     // The committed balances come first, followed by the one that is waiting behind the lock.
@@ -18,22 +18,21 @@ pub(super) fn account(parts: &mut ProcessParts, account: &Account, me: ProcessId
         let style = if age == 0 { PartStyle::Good } else { PartStyle::Faint };
         Some(PartItem::new(account.data.get(start)?).under(format!("time {commit}")).style(style))
     };
-    let label = if me == PRIMARY { "primary" } else { "secondary" };
-    parts.log(label, count + usize::from(locked.is_some()), |index| cell(index).unwrap_or_else(|| PartItem::new("")));
+    parts.log("", count + usize::from(locked.is_some()), |index| cell(index).unwrap_or_else(|| PartItem::new("")));
 
-    if account.lock.is_some() {
-        parts.fill(PartItem::new("locked").style(PartStyle::Waiting).symbol(PartSymbol::Lock));
-        if me != PRIMARY {
-            parts.belief(PRIMARY, PartItem::new("primary decides").style(PartStyle::Waiting), Claim::Unjudged);
-        }
-    }
+    let role = if me == PRIMARY { "primary" } else { "secondary" };
+    parts.fill(match account.lock {
+        Some(_) => PartItem::new(format!("{role}, locked")).style(PartStyle::Waiting).symbol(PartSymbol::Lock),
+        None => PartItem::new(format!("{role} account")),
+    });
 }
 
 pub(super) fn client(parts: &mut ProcessParts, client: &Client) {
     if client.phase == Phase::Idle {
         parts.column("", "");
     } else {
-        parts.cells("read", client.balances.iter().map(|(account, balance)| PartItem::new(balance).under(account)));
+        let read = |(account, balance)| PartItem::new(balance).under(format!("read at {account}"));
+        parts.cells("", client.balances.iter().map(read));
     }
     let active = |text: String| PartItem::new(text).style(PartStyle::Active).symbol(PartSymbol::Play);
     let fill = match client.phase {

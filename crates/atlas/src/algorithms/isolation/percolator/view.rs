@@ -11,7 +11,7 @@ pub const RESOLVING: &str = "Resolve a lock";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
-    .layout(NetworkLayout::Columns, &["", "Accounts"])
+    .layout(NetworkLayout::Rows, &[""])
     .tiers(&[&["oracle"], &["client"], &["row"]])
     .playground(
         PlaygroundSpec::new().requests(&["transfer", "read"]).values(RequestValues::Scattered).every(20).target(D),

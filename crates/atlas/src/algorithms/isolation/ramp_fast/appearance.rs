@@ -11,6 +11,7 @@ impl Appearance for RampFast {
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Decide, IndicationKind::Deliver];
 
     fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, _: &Options) {
+        parts.place(0);
         match self {
             Self::Partition(partition) => super::parts::partition(parts, partition),
             Self::Client(client) => super::parts::client(parts, client),

@@ -3,7 +3,7 @@
 use super::words::{item_name, item_names};
 use super::*;
 use crate::algorithms::replication::parts::value_color;
-use crate::sim::{Claim, PartItem, PartStyle, PartSymbol, ProcessParts};
+use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 pub(super) fn partition(parts: &mut ProcessParts, partition: &Partition) {
     if let Some(latest) = partition.version(partition.latest_commit) {
@@ -27,11 +27,7 @@ pub(super) fn client(parts: &mut ProcessParts, client: &Client) {
         Phase::Committing => parts.fill(writing("committing").symbol(PartSymbol::Check)),
         Phase::Reading => parts.fill(PartItem::new("reading").style(PartStyle::Waiting).symbol(PartSymbol::Question)),
         Phase::Repairing => {
-            parts.fill(PartItem::new("second round").style(PartStyle::Waiting).symbol(PartSymbol::Alert));
-            for &item in &client.awaited {
-                let tag = PartItem::new(format!("needs newer {}", item_name(item))).style(PartStyle::Waiting);
-                parts.belief(item, tag, Claim::Unjudged);
-            }
+            parts.fill(PartItem::new("second round").style(PartStyle::Waiting).symbol(PartSymbol::Alert))
         }
     }
 }

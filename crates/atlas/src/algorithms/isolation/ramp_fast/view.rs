@@ -13,7 +13,7 @@ pub const REPAIRING: &str = "Round 2: Repair";
 
 pub const VIEW: ViewSpec = ViewSpec::new()
     .settings(include_str!("settings.tsv"))
-    .layout(NetworkLayout::Columns, &["Clients", "Partitions"])
+    .layout(NetworkLayout::Rows, &[""])
     .tiers(&[&["client"], &["partition"]])
     .playground(PlaygroundSpec::new().requests(&["write all", "read all"]).every(4))
     .columns(&[

@@ -16,7 +16,7 @@ impl Appearance for LeaseLock {
     const VIEW: ViewSpec = view_with_holder_label("thinks it holds the lock")
         .picture("Leases")
         .settings(include_str!("settings.tsv"))
-        .layout(NetworkLayout::Columns, &["", "Clients", ""])
+        .layout(NetworkLayout::Rows, &[""])
         .tiers(&[&["lock service"], &["idle"], &["storage"]])
         .playground(PlaygroundSpec::new().in_turn().every(12))
         .columns(&[
@@ -52,6 +52,7 @@ impl Appearance for LeaseLock {
         ]);
 
     fn parts(&self, parts: &mut ProcessParts, _: &LocalEnv, options: &Options) {
+        parts.place(0);
         match self {
             Self::Service(service) => super::parts::service(parts, service),
             Self::Storage(storage) => super::parts::storage(parts, storage, options),

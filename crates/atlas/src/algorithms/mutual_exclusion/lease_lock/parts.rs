@@ -4,21 +4,21 @@ use super::client::ClientState;
 use super::service::Lease;
 use super::*;
 use crate::algorithms::parts::of_token;
-use crate::sim::{Claim, PartItem, PartStyle, PartSymbol, ProcessParts};
+use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 pub(super) fn service(parts: &mut ProcessParts, service: &Service) {
-    match service.lease {
-        Lease::None => {}
+    let lease = match service.lease {
+        Lease::None => PartItem::new("no lease").style(PartStyle::Faint),
         Lease::HeldBy(client) => {
-            let lease = of_token(format!("lease {}", service.token), service.token);
-            parts.belief(client, lease.symbol(PartSymbol::Lock), Claim::Unjudged);
+            of_token(format!("token {}", service.token), service.token).under(format!("leased to {client}"))
         }
-        Lease::Unknown => parts.fill(PartItem::new("waiting out a lease").style(PartStyle::Waiting)),
-    }
+        Lease::Unknown => PartItem::new("unknown").under("waiting it out").style(PartStyle::Waiting),
+    };
+    parts.cells("", [lease]);
 }
 
 pub(super) fn storage(parts: &mut ProcessParts, storage: &Storage, options: &Options) {
-    parts.gauge("file", PartItem::new(storage.value), (storage.value.into(), 0), None);
+    parts.fill(PartItem::new(format!("storage, file = {}", storage.value)));
     parts.log("tokens", storage.greatest_token as usize, |index| {
         let token = index as Token + 1;
         if storage.write_tokens.contains(&token) {
@@ -54,13 +54,16 @@ pub(super) fn client(parts: &mut ProcessParts, client: &Client) {
         ClientState::Idle => {}
         ClientState::Asking => parts.fill(PartItem::new("wants the lock").style(PartStyle::Waiting)),
         ClientState::Reading(token) | ClientState::Working(token, _) | ClientState::Writing(token, _) => {
-            parts.fill(of_token(format!("has token {token}"), token).symbol(PartSymbol::Key));
+            parts.fill(of_token("client", token).symbol(PartSymbol::Key));
         }
     }
-    let (label, value) = match client.state {
-        ClientState::Working(token, value) => ("read", Some(of_token(value, token))),
-        ClientState::Writing(token, value) => ("writing", Some(of_token(value, token).pending(true))),
-        ClientState::Idle | ClientState::Asking | ClientState::Reading(_) => ("read", None),
+
+    let held = |token: Token, progress: String| of_token(format!("token {token}"), token).under(progress);
+    let cell = match client.state {
+        ClientState::Reading(token) => Some(held(token, "reading".to_owned())),
+        ClientState::Working(token, value) => Some(held(token, format!("read {value}"))),
+        ClientState::Writing(token, value) => Some(held(token, format!("writing {value}"))),
+        ClientState::Idle | ClientState::Asking => None,
     };
-    parts.cells(label, value);
+    parts.cells("", cell);
 }

@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::parts::{fill_with_token, flag_shared_lock};
+use crate::algorithms::mutual_exclusion::parts::{fill_with_token, flag_shared_lock, token_cell};
 use crate::algorithms::mutual_exclusion::words::{
     AWAITING_TOKEN, CRITICAL_SECTION, KEEPING_TOKEN, PASSING_TOKEN, REQUESTING, token_row,
 };
@@ -14,7 +14,7 @@ impl Appearance for SuzukiKasami {
     const ENDS_REQUEST: &'static [IndicationKind] = &[IndicationKind::Enter];
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
-        .layout(NetworkLayout::Columns, &["", "Token holder"])
+        .layout(NetworkLayout::Rows, &[""])
         .playground(PlaygroundSpec::new().in_turn().every(5))
         .columns(&[
             StateColumn::new("RN").shown_as("requested (RN)").short("RN").slots(),
@@ -40,22 +40,32 @@ impl Appearance for SuzukiKasami {
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
         fill_with_token(parts, self.state, self.token.is_some());
-        parts.place(u32::from(self.token.is_some()));
+        parts.place(0);
 
         // Only the token holder can tell which requests have been served.
         let request = |(process, number): (ProcessId, &u32)| {
             let item = PartItem::new(format!("{process} #{number}"));
             let item = match self.token.as_ref().and_then(|token| token.last_served.get(process.index())) {
-                Some(served) if number <= served => item.under("served").style(PartStyle::Active),
-                Some(_) if process == env.me => item.under("its turn").style(PartStyle::Good),
+                Some(served) if number <= served => item.under("served"),
+                Some(_) if process == env.me => item.under("its turn"),
                 Some(_) => item.under("waiting").style(PartStyle::Waiting),
-                None => item,
+                None => item.under("request"),
             };
             (*number > 0).then_some(item)
         };
-        parts.cells("requests", ProcessId::all(env.process_count).zip(self.request_numbers.iter()).filter_map(request));
-        let queue = self.token.iter().flat_map(|token| &token.queue);
-        parts.cells("token queue", queue.map(|process| PartItem::new(process).style(PartStyle::Waiting)));
+        let requests = ProcessId::all(env.process_count).zip(self.request_numbers.iter()).filter_map(request);
+        let token = self.token.as_ref().map(|token| match token.queue.first() {
+            Some(next) => token_cell(self.state).under(format!("{next} is next")),
+            None => token_cell(self.state),
+        });
+        parts.cells("", requests.chain(token));
+
+        // An entry takes either no messages, or a REQUEST to every other process and one TOKEN.
+        let Entries { count, free } = *self.entries;
+        parts.log("messages for each entry", count, |index| {
+            let is_free = free.unbounded_shr((count - 1 - index) as u32) & 1 == 1;
+            PartItem::new(if is_free { 0 } else { env.process_count }).under(format!("entry {}", index + 1))
+        });
     }
 
     fn role(&self) -> Role {

@@ -16,6 +16,7 @@ mod words;
 pub use properties::Ghost;
 
 use super::mutex_client::{Request, State, Timer};
+use crate::model::Unhashed;
 use crate::sim::prelude::*;
 
 /// State of a process, with the variables of the card's pseudocode.
@@ -25,6 +26,16 @@ pub struct SuzukiKasami {
     /// RN: the greatest number of a request heard from each process.
     request_numbers: PerProcess,
     token: Option<Token>,
+    /// What its entries have cost, which only the picture reads.
+    entries: Unhashed<Entries>,
+}
+
+/// The entries of one process into the critical section.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+struct Entries {
+    count: usize,
+    /// One bit for each of the latest entries, with the newest lowest. It's set if the process already had the token.
+    free: u64,
 }
 
 /// The one token, whose holder may enter.
@@ -91,7 +102,7 @@ impl Algorithm for SuzukiKasami {
     fn on_start(ctx: &mut Context<'_, Self>) -> Self {
         let zeros = PerProcess::zero(ctx.count());
         let token = (ctx.me() == FIRST_HOLDER).then(|| Token { last_served: zeros.clone(), queue: Vec::new() });
-        SuzukiKasami { state: State::Released, request_numbers: zeros, token }
+        SuzukiKasami { state: State::Released, request_numbers: zeros, token, entries: Unhashed::default() }
     }
 
     /// Restarts the process without a token. Recovery is outside the assumptions.
@@ -196,6 +207,8 @@ impl SuzukiKasami {
 
     fn enter(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step(label::ENTER);
+        let Entries { count, free } = *self.entries;
+        self.entries.0 = Entries { count: count + 1, free: free << 1 | u64::from(self.state == State::Released) };
         self.state = State::Held;
         ctx.indicate(Indication::Enter);
         ctx.set_timer(Timer::SectionDue, ctx.options().section);

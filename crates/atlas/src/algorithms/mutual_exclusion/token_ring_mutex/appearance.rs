@@ -1,14 +1,11 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::algorithms::mutual_exclusion::parts::{fill_with_token, flag_shared_lock};
+use crate::algorithms::mutual_exclusion::parts::{fill_with_token, flag_shared_lock, token_cell};
 use crate::algorithms::mutual_exclusion::words::{
     AWAITING_TOKEN, CRITICAL_SECTION, KEEPING_TOKEN, PASSING_TOKEN, token_row,
 };
 use crate::sim::{NetworkLayout, PartItem, PartStyle, ProcessParts};
-
-/// A wait of this length fills its bar.
-const LONG_WAIT_MILLIS: i64 = 100;
 
 impl Appearance for TokenRingMutex {
     const TAKEAWAY: &'static str =
@@ -31,16 +28,11 @@ impl Appearance for TokenRingMutex {
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
         fill_with_token(parts, self.state, self.token);
-        let Some((since, until)) = self.wait.0 else { return parts.keep_room() };
-        let millis = until.unwrap_or(env.clock).since(since) / MILLISECOND;
-        let (label, style) =
-            if until.is_some() { ("waited", PartStyle::Active) } else { ("so far", PartStyle::Waiting) };
-        parts.gauge(
-            label,
-            PartItem::new(format!("{millis} ms")).style(style),
-            (millis.cast_signed(), LONG_WAIT_MILLIS),
-            None,
-        );
+        let wait = self.wait.0.map(|(since, until)| {
+            let item = PartItem::new(format!("{} ms", until.unwrap_or(env.clock).since(since) / MILLISECOND));
+            if until.is_some() { item.under("waited") } else { item.under("so far").style(PartStyle::Waiting) }
+        });
+        parts.cells("", self.token.then(|| token_cell(self.state)).into_iter().chain(wait));
     }
 
     fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {

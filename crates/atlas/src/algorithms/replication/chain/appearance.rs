@@ -90,8 +90,10 @@ impl Appearance for Chain {
                 }
             }
             Chain::Master(master) => {
-                let member = |server: ProcessId| PartItem::new(server).lost(!master.chain.contains(&server));
-                parts.cells("chain", options.parts.servers().map(member));
+                // The chain is worth listing once it has lost a server.
+                if options.parts.servers().any(|server| !master.chain.contains(&server)) {
+                    parts.fill(PartItem::new(format!("master of {}", StateCell::list(&master.chain))));
+                }
             }
             Chain::Client { client, .. } => client_parts(parts, client),
             Chain::Gone => {}

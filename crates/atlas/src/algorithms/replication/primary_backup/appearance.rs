@@ -13,7 +13,7 @@ impl Appearance for PrimaryBackup {
     const NEXT: &'static str = "chain-replication";
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
-        .layout(NetworkLayout::Columns, &["", "Replicas"])
+        .layout(NetworkLayout::Rows, &[])
         .tiers(&[&["client", "view service"]])
         .playground(kept_in_experiments(
             &["incremental"],
@@ -74,16 +74,11 @@ impl Appearance for PrimaryBackup {
         match self {
             PrimaryBackup::Server(server) => server_parts(server, parts),
             PrimaryBackup::ViewService(service) => {
-                let Some(view) = &service.view else { return parts.keep_room() };
-                let item = PartItem::new(format!("view {}", view.shown_number()));
-                parts.cells("", [item.under(format!("primary {}", view.primary)).color(3)]);
-            }
-            PrimaryBackup::Client { client, view } => {
-                client_parts(parts, client);
-                if let Some(view) = view.as_ref().filter(|_| client.open.is_none()) {
-                    parts.fill(PartItem::new(format!("client of {}", view.primary)));
+                if let Some(view) = &service.view {
+                    parts.fill(PartItem::new(format!("view service, picked {}", view.primary)));
                 }
             }
+            PrimaryBackup::Client { client, .. } => client_parts(parts, client),
         }
     }
 

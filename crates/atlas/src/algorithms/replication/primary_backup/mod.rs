@@ -166,7 +166,7 @@ impl Algorithm for PrimaryBackup {
                 None => ViewService::upon_start((!ctx.options().form_views).then(|| View::first(roles)), ctx),
             })
         } else {
-            PrimaryBackup::Client { client: Client { number: stable.command_number, open: None }, view: None }
+            PrimaryBackup::Client { client: Client::restarted(stable.command_number), view: None }
         }
     }
 

@@ -9,7 +9,7 @@ impl Appearance for SessionGuarantees {
     const NEXT: &'static str = "cops";
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
-        .layout(NetworkLayout::Rows, &["clients", "servers"])
+        .layout(NetworkLayout::Rows, &[])
         .tiers(&[&["client"], &["server"]])
         .playground(PlaygroundSpec::new().requests(&["write", "read", "change the server", "read", "read"]))
         .columns(&[

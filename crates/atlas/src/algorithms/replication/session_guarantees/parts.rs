@@ -4,7 +4,7 @@ use super::*;
 use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 pub(super) fn declare(process: &SessionGuarantees, parts: &mut ProcessParts, env: &LocalEnv) {
-    parts.place(u32::from(matches!(process, SessionGuarantees::Server(_))));
+    parts.place(0);
     match process {
         SessionGuarantees::Server(server) => {
             let first = server.waiting.first();
@@ -31,12 +31,11 @@ pub(super) fn declare(process: &SessionGuarantees, parts: &mut ProcessParts, env
                     PartItem::new("reading").style(PartStyle::Waiting).symbol(PartSymbol::Question)
                 }
                 Some(Operation::Write) => PartItem::new("writing").style(PartStyle::Waiting),
-                None => PartItem::new(format!("uses {}", client.server)).color_of(client.server),
+                None => PartItem::new(format!("client of {}", client.server)).color_of(client.server),
             });
-            let session = PartItem::new(format!("sessions at {}", client.server)).color_of(client.server);
-            parts.outline(session, [env.me, client.server]);
-            parts.cells("wrote", latest_writes(&client.written).map(write_cell));
-            parts.cells("has read", latest_writes(&client.read).map(write_cell));
+            let written = latest_writes(&client.written).map(|write| write_cell(write).under("wrote it"));
+            let read = latest_writes(&client.read).map(|write| write_cell(write).under("has read it"));
+            parts.cells("", written.chain(read));
         }
     }
 }

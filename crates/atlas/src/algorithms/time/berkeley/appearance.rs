@@ -62,6 +62,7 @@ impl Appearance for Berkeley {
     }
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
+        parts.place(0);
         parts.clock(env.clock.0 as i64, TURN_MICROS, self.last_adjustment.map_or(0, |last| last.by));
         if self.is_master {
             let offset = |(process, estimate): (&ProcessId, &Estimate)| {
@@ -70,8 +71,9 @@ impl Appearance for Berkeley {
                 PartItem::new(signed_text(estimate.ahead)).under(process).style(style)
             };
             parts.cells("offsets it measured", self.estimates.iter().map(offset));
-        } else if let Some(last) = self.last_adjustment.filter(|last| last.round == self.round) {
-            parts.fill(PartItem::new(format!("moved by {}", signed_text(last.by))).style(PartStyle::Good));
+        } else {
+            let last = self.last_adjustment.filter(|last| last.round == self.round);
+            parts.cells("moved by", last.map(|last| PartItem::new(signed_text(last.by)).style(PartStyle::Good)));
         }
     }
 

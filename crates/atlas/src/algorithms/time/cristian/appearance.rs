@@ -12,7 +12,7 @@ impl Appearance for Cristian {
 
     const VIEW: ViewSpec = ViewSpec::new()
         .settings(include_str!("settings.tsv"))
-        .layout(NetworkLayout::Columns, &[])
+        .layout(NetworkLayout::Rows, &[""])
         .tiers(&[&["server"], &["client"]])
         .playground(PlaygroundSpec::new().processes(3).manual().clocks(&[
             (0, 0),
@@ -67,7 +67,7 @@ impl Appearance for Cristian {
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
         parts.clock(env.clock.0 as i64, TURN_MICROS, self.reading.map_or(0, |reading| reading.stepped));
-        parts.place(u32::from(!self.is_server));
+        parts.place(0);
         if self.is_server {
             return;
         }
@@ -76,17 +76,25 @@ impl Appearance for Cristian {
         } else if self.t0.is_some() {
             parts.fill(PartItem::new("asking").style(PartStyle::Active).symbol(PartSymbol::Question));
         }
-        let estimate = |reading: &Reading| {
-            let added = if options.use_server_time { 0 } else { reading.rtt / 2 };
-            [
-                PartItem::new(magnitude_text(reading.rtt as i64)).under("round trip"),
-                PartItem::new(signed_text(added as i64)).under("for the reply").style(PartStyle::Active),
-            ]
-        };
-        parts.cells("", self.reading.iter().flat_map(estimate));
+        let Some(reading) = self.reading else { return parts.keep_room() };
+        let assumed = if options.use_server_time { 0 } else { reading.rtt as i64 / 2 };
+        reply_gauge(parts, "assumed for the reply", (assumed, PartStyle::Active), reading);
     }
 
     fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        if process == SERVER {
+            // A reply's real delay is known only at the moment of the reading, before the clocks drift apart again.
+            let is_new = |client: ProcessId, reading: &Reading| {
+                all.clock(client).0 == reading.t1.0.saturating_add_signed(reading.stepped)
+            };
+            let Some(reading) = all.live().find_map(|(id, client)| client.reading.filter(|it| is_new(id, it))) else {
+                return parts.keep_room();
+            };
+            let added = if all.options().use_server_time { 0 } else { reading.rtt / 2 };
+            let real = (all.clock(SERVER).0 + added).saturating_sub(reading.target.0);
+            return reply_gauge(parts, "taken by the reply", (real as i64, PartStyle::Plain), reading);
+        }
+
         let is_set = all
             .process(process)
             .is_some_and(|client| client.reading.is_some() && client.t0.is_none() && !client.slewing);
@@ -140,4 +148,9 @@ impl Variables for Cristian {
             Variable::volatile("slewing", *slewing),
         ]
     }
+}
+
+/// The delay of a reply, as a share of the round trip.
+fn reply_gauge(parts: &mut ProcessParts, label: &'static str, (delay, style): (i64, PartStyle), reading: Reading) {
+    parts.gauge(label, PartItem::new(magnitude_text(delay)).style(style), (delay, reading.rtt as i64), None);
 }

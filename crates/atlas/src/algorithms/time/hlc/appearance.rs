@@ -1,7 +1,7 @@
 //! How the pictures and the inspector show a process.
 
 use super::*;
-use crate::algorithms::time::parts::{TURN_MICROS, timestamps};
+use crate::algorithms::time::parts::timestamps;
 use crate::algorithms::time::signed_duration_text;
 use crate::algorithms::time::words::{EVENT_PHASES, SEND};
 use crate::sim::{NetworkLayout, PartItem, PartStyle, PartSymbol, ProcessParts};
@@ -54,11 +54,9 @@ impl Appearance for HybridClock {
 
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
         parts.place(0);
-        parts.clock(env.clock.0 as i64, TURN_MICROS, 0);
-        if let Some(physical) = self.pt.filter(|physical| *physical < self.stamp.l) {
-            parts.fill(
-                PartItem::new(format!("clock read only {physical}")).style(PartStyle::Active).symbol(PartSymbol::Up),
-            );
+        parts.gauge("physical clock", PartItem::new(format!("{} ms", env.clock.0 / MILLISECOND)), (0, 0), None);
+        if self.pt.is_some_and(|physical| physical < self.stamp.l) {
+            parts.fill(PartItem::new("ahead of its clock").style(PartStyle::Active).symbol(PartSymbol::Up));
         }
     }
 

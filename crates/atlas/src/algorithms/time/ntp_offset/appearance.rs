@@ -4,7 +4,7 @@ use super::*;
 use crate::algorithms::time::parts::TURN_MICROS;
 use crate::algorithms::time::words::{clock_text, magnitude_text, signed_text};
 use crate::sim::StatePicture;
-use crate::sim::{Claim, NetworkLayout, PartItem, PartStyle, ProcessParts};
+use crate::sim::{NetworkLayout, PartItem, PartStyle, ProcessParts};
 
 impl Appearance for NtpOffset {
     const TAKEAWAY: &'static str =
@@ -75,28 +75,25 @@ impl Appearance for NtpOffset {
         words::narrate(step)
     }
 
-    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, options: &Options) {
+    fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
         parts.clock(env.clock.0 as i64, TURN_MICROS, 0);
-        if !self.is_client {
-            return;
+        if let Some(offset) = self.offset.filter(|_| self.is_client) {
+            let choice = format!("chose {} ± {}", signed_text(offset.middle()), magnitude_text(offset.radius() as i64));
+            parts.fill(PartItem::new(choice).style(PartStyle::Active));
         }
+    }
 
-        // The client judges each server by whether its interval overlaps the selected one.
-        for (&id, server) in self.servers.iter() {
-            let Some(interval) = server.offset_interval(env.clock, options) else { continue };
-            let tag = PartItem::new(signed_text(interval.middle()));
-            let style = match self.offset {
-                Some(selected) if interval.low <= selected.high && selected.low <= interval.high => PartStyle::Good,
-                Some(_) => PartStyle::Bad,
-                None => PartStyle::Waiting,
-            };
-            parts.belief(id, tag.style(style), Claim::Unjudged);
-        }
-        let selected = |offset: Interval| {
-            let error = format!("± {}", magnitude_text(offset.radius() as i64));
-            PartItem::new(signed_text(offset.middle())).under(error).style(PartStyle::Good)
+    /// The client judges each server by whether its interval overlaps the selected one.
+    fn observed_parts(all: &GlobalState<'_, Self>, process: ProcessId, parts: &mut ProcessParts) {
+        let Some((id, client)) = all.live().find(|(_, state)| state.is_client) else { return };
+        let Some(server) = client.servers.get(&process) else { return };
+        let Some(interval) = server.offset_interval(all.clock(id), all.options()) else { return };
+        let (verdict, style) = match client.offset {
+            Some(chosen) if interval.low <= chosen.high && chosen.low <= interval.high => ("trusted", PartStyle::Good),
+            Some(_) => ("rejected", PartStyle::Bad),
+            None => ("measured", PartStyle::Waiting),
         };
-        parts.cells("chosen offset", self.offset.map(selected));
+        parts.fill(PartItem::new(format!("{verdict}: {}", signed_text(interval.middle()))).style(style));
     }
 
     fn role(&self) -> Role {
