@@ -7,7 +7,7 @@ use crate::sim::{PartItem, PartStyle, PartSymbol, ProcessParts};
 
 pub(super) fn partition(parts: &mut ProcessParts, partition: &Partition) {
     if let Some(latest) = partition.version(partition.latest_commit) {
-        parts.fill(PartItem::new(format!("serves {}", assignment(latest))).color(value_color(latest.timestamp)));
+        parts.fill(PartItem::new(format!("committed {}", assignment(latest))).color(value_color(latest.timestamp)));
     }
     parts.log("versions", partition.versions.len(), |index| match partition.versions.get(index) {
         Some(version) => cell(version).pending(version.timestamp > partition.latest_commit),

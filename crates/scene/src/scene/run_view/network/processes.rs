@@ -162,16 +162,20 @@ impl Network<'_> {
         let (radius, width) = (self.layout.outer_radius(), (0.14 * self.layout.radius).min(4.0));
         // In a still picture, a minor timer must not compete with the messages.
         let is_minor = !is_in_table && self.options.clock.is_none();
-        let (color, width) = if is_minor { (Hue::Slate, 0.35 * width) } else { (color, width) };
+        let (color, width) = match () {
+            () if is_minor => (Hue::Slate, 0.35 * width),
+            () if self.outline.samples.parts.has_colors => (Hue::Slate, 0.6 * width),
+            () => (color, width),
+        };
         list.circle(at, radius, None, Some(Stroke::new(Tone::Raised, width)));
         if left > 0.0 {
             let stroke = Stroke::new(Tone::Hue(color), width).round();
             list.arc(at, radius, 0.0, left.min(0.999), stroke);
         }
         let symbol = Symbol::Timer(color, timer_label(name));
-        // Minor timers look the same, so they share one entry.
+        // Gray timers look the same, so they share one entry.
         match self.symbols.iter().position(|known| matches!(known, Symbol::Timer(other, _) if *other == color)) {
-            Some(index) if is_minor && self.symbols[index] != symbol => {
+            Some(index) if color == Hue::Slate && self.symbols[index] != symbol => {
                 self.symbols[index] = Symbol::Timer(color, "time left on a timer".to_owned());
             }
             _ => self.explain(symbol),
