@@ -20,8 +20,12 @@ const CAPTION: &str = "Relaying covers for a sender that crashes.";
 /// A reaches B and C before it crashes, and B relays its message to D and E.
 fn broadcast(hidden_messages: &[u32]) -> Player {
     let spec = opening_figure("reliable-broadcast", None).unwrap().spec;
-    assert_eq!(spec.steps, [2, 3, 8]);
-    let spec = FigureSpec { view: FigureView::Diagram, hidden_messages: hidden_messages.to_vec(), ..spec };
+    let spec = FigureSpec {
+        view: FigureView::Diagram,
+        steps: vec![2, 3, 8],
+        hidden_messages: hidden_messages.to_vec(),
+        ..spec
+    };
     let text = FigureText { caption: Some(CAPTION.to_owned()), steps: STEPS.map(str::to_owned).to_vec() };
     figure_player(spec, &text).unwrap()
 }

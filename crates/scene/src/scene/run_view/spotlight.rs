@@ -1,7 +1,7 @@
 //! The spotlight of a key step: its causes and effects stay at full strength, and the rest of the picture fades.
 
 use super::heading::split_names;
-use super::options::RunOptions;
+use super::options::{RunOptions, Screen};
 use super::outline::Outline;
 use super::timeline::arrows::{Fate, known_fate};
 use crate::model::ProcessId;
@@ -77,7 +77,8 @@ impl Lit {
         let own = causes.first().and_then(|serial| input.recording.message(*serial));
         let is_mentioned = own.is_some_and(|own| is_named(input, own, &spotlight.sentence, &[]));
         let is_distracting = spotlight.ending.as_ref().is_some_and(|ending| {
-            let recalls_network = options.pane.is_none() && ending.recall.is_some_and(|recall| recall.is_stated);
+            let has_room = options.pane.is_none() && options.screen != Screen::Phone;
+            let recalls_network = has_room && ending.recall.is_some_and(|recall| recall.is_stated);
             ending.is_incidental && causes.len() <= 2 || recalls_network
         });
         if is_distracting && !is_mentioned {

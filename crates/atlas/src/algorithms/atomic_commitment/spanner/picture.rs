@@ -30,10 +30,10 @@ pub fn draw(view: &GlobalState<'_, Spanner>) -> StatePicture {
         timestamps.extend(timestamp.map(|at| (at, if id == X { 'x' } else { 'y' })));
     }
 
-    // A wait covers the true times at which the timestamp is inside the interval.
+    // A commit wait has to outlast the true times at which the timestamp is inside the interval.
     for middle in waits.into_iter().filter(|_| !view.options().no_wait) {
         let (from, to) = (middle - epsilon.cast_signed(), middle + epsilon.cast_signed());
-        picture.bar("commit wait", from, to, "").style(PartStyle::Waiting, "");
+        picture.bar("uncertain", from, to, "").style(PartStyle::Waiting, "");
     }
     for (timestamp, key) in timestamps.iter() {
         let label = format!("{key} at {}", timestamp / MILLISECOND);

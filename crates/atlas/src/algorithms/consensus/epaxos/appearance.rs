@@ -39,10 +39,10 @@ impl Appearance for EPaxos {
             let note = match proposal.deps.iter().as_slice() {
                 [] => "no conflict".to_owned(),
                 [other] => match self.vote(*other) {
-                    Some(vote) => format!("after {}", vote.proposal.command),
-                    None => format!("after {other}"),
+                    Some(vote) => format!("needs {}", vote.proposal.command),
+                    None => format!("needs {other}"),
                 },
-                several => format!("after {} others", several.len()),
+                several => format!("needs {} others", several.len()),
             };
             PartItem::new(proposal.command).under(note).color_of(instance.leader)
         };

@@ -62,7 +62,7 @@ impl Appearance for ChangRoberts {
 
         // There is one cell for each ELECTION message that has arrived.
         let cell = |&id: &u32| match id {
-            _ if id == own => PartItem::new(id).under("came back").style(PartStyle::Good),
+            _ if id == own => PartItem::new(id).under("its own ID").style(PartStyle::Good),
             _ if id < own && !options.no_swallow => PartItem::new(id).under("discarded").lost(true),
             _ => PartItem::new(id).under("passed on").style(PartStyle::Active),
         };

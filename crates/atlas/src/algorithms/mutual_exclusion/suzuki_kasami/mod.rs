@@ -38,6 +38,13 @@ struct Entries {
     free: u64,
 }
 
+impl Entries {
+    fn add(&mut self, is_free: bool) {
+        self.count += 1;
+        self.free = self.free << 1 | u64::from(is_free);
+    }
+}
+
 /// The one token, whose holder may enter.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Token {
@@ -163,6 +170,7 @@ impl SuzukiKasami {
         ctx.indicate(Indication::Ask);
         if self.token.is_some() {
             ctx.step(label::RE_ENTER);
+            self.entries.0.add(true);
             return self.enter(ctx);
         }
         ctx.step(label::WANT);
@@ -202,13 +210,15 @@ impl SuzukiKasami {
         }
         ctx.step(label::TOKEN);
         self.token = Some(token);
+        // A token that nobody asked for has no cost to show.
+        if self.state != State::Released {
+            self.entries.0.add(false);
+        }
         self.enter(ctx);
     }
 
     fn enter(&mut self, ctx: &mut Context<'_, Self>) {
         ctx.step(label::ENTER);
-        let Entries { count, free } = *self.entries;
-        self.entries.0 = Entries { count: count + 1, free: free << 1 | u64::from(self.state == State::Released) };
         self.state = State::Held;
         ctx.indicate(Indication::Enter);
         ctx.set_timer(Timer::SectionDue, ctx.options().section);

@@ -55,7 +55,7 @@ impl Appearance for HybridClock {
     fn parts(&self, parts: &mut ProcessParts, env: &LocalEnv, _: &Options) {
         parts.place(0);
         parts.gauge("physical clock", PartItem::new(format!("{} ms", env.clock.0 / MILLISECOND)), (0, 0), None);
-        if self.pt.is_some_and(|physical| physical < self.stamp.l) {
+        if env.clock < self.stamp.l {
             parts.fill(PartItem::new("ahead of its clock").style(PartStyle::Active).symbol(PartSymbol::Up));
         }
     }

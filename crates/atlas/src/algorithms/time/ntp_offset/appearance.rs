@@ -89,6 +89,7 @@ impl Appearance for NtpOffset {
         let Some(server) = client.servers.get(&process) else { return };
         let Some(interval) = server.offset_interval(all.clock(id), all.options()) else { return };
         let (verdict, style) = match client.offset {
+            Some(_) if all.options().no_selection || all.options().average => ("used", PartStyle::Waiting),
             Some(chosen) if interval.low <= chosen.high && chosen.low <= interval.high => ("trusted", PartStyle::Good),
             Some(_) => ("rejected", PartStyle::Bad),
             None => ("measured", PartStyle::Waiting),
