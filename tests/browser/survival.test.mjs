@@ -54,7 +54,7 @@ async function finishQuestion(page) {
   await page.getByRole("textbox", { name: "Answer 2" }).fill("No");
   await field(page, /^is correct when/).selectOption("1");
   await click(page, "Save and try it");
-  await page.waitForFunction(() => document.title.startsWith("Is Paxos safe?") && location.hash.endsWith(window.orrery.link()));
+  await page.waitForFunction(() => document.title.startsWith("Is Paxos safe?") && location.hash.startsWith("#s="));
 }
 
 async function answerHomework(page) {

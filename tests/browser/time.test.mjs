@@ -45,7 +45,7 @@ test("the list of events is a list, tells every event in words and leads there",
 test("the scrubber moves the playhead, by pointer and by key", async () => {
   const { page, context, faults } = await open(site);
   const mark = (name) => page.getByRole("list", { name: "Key steps" }).getByRole("button", { name });
-  await mark("D: commits x=3").click();
+  await mark("Key step 3").click();
   await painted(page);
   assert.equal(await orrery(page, "event"), 47);
   await mark("D: wins term 2").press("Enter");

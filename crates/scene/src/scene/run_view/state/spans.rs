@@ -14,7 +14,7 @@ const MAX_WORK: u32 = 2_500;
 #[derive(Default)]
 pub(super) struct EarlierSpans {
     decisions: Vec<Decision>,
-    known: Vec<((u32, Option<ProcessId>), Vec<Part>)>,
+    known: Vec<(Moment, Vec<Part>)>,
 }
 
 impl EarlierSpans {

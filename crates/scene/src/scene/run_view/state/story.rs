@@ -35,13 +35,16 @@ const SHRUNK: f32 = 0.8;
 /// A window has one pane, or two beside a recalled step, and each may be tried at both scales.
 const KEPT_FITS: usize = 6;
 
+/// The size of a pane, and that of the usual type on its screen.
+type Room = (Point, f32);
+
 /// The state pictures of a rehearsed story. They are only drawn once a pane asks for them.
 pub(crate) struct StoryPictures {
     run: Recording,
     /// The start and the key steps.
     moments: Vec<u32>,
     rehearsed: OnceCell<Rehearsed>,
-    fits: RefCell<Vec<((Point, f32), Option<Fit>)>>,
+    fits: RefCell<Vec<(Room, Option<Fit>)>>,
     earlier_spans: RefCell<EarlierSpans>,
 }
 
