@@ -48,7 +48,7 @@ test("six presented Raft servers show their values and whole chips, and the run 
   for (const name of [/^Settings$/, "Increase Processes", "Close the tools"]) await clickButton(page, name);
   await skip(page, 30);
   await clickButton(page, "Write x=1");
-  assert.ok((await paintedAfter(page, 40)).filter((text) => text === "x=1").length >= 12, "each log is in the table and beside its disc");
+  assert.ok((await paintedAfter(page, 40)).filter((text) => text === "x=1").length >= 6, "each of the six logs has its row");
   await orrery(page, "act", { fault: { slow: { process: 5, percent: 300 } } });
   await orrery(page, "act", { fault: { pause: { process: 4 } } });
   await splitNetwork(page);

@@ -80,5 +80,5 @@ test("nothing around the picture is cut off or covers a label, at any key step o
     assert.deepEqual(await faults(), [], id);
     await context.close();
   }
-  assert.deepEqual(found, []);
+  assert.ok(found.length === 0, found.join("\n"));
 });

@@ -70,6 +70,7 @@ test("the first story plays by itself and pauses at its ending, and the button a
   const color = (selector) => page.locator(selector).first().evaluate((element) => getComputedStyle(element).color);
   assert.equal(await page.locator("h1 .colored.magenta").first().textContent(), "DIE");
   assert.notEqual(await color("h1 .colored.magenta"), await color("h1"), "a rejection has the color of its arrow");
+  await clickButton(page, /^Network$/);
   await clickButton(page, /^Play$/);
   await untilHeadline(page, /^The result is x = 2 and y = 1/);
   assert.match(await page.locator("[role=status][aria-live]").first().textContent(), /^The result is x = 2 and y = 1/);
