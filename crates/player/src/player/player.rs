@@ -140,7 +140,7 @@ impl Player {
             self.pins.picture.take_if(|picture| *picture != Picture::Timeline);
         }
         if self.pins.picture == Some(Picture::Cells) {
-            self.pins.picture = Some(Picture::Network).filter(|_| next.live.is_none());
+            self.pins.picture = next.live.is_none().then_some(Picture::Network);
         }
         (self.guide, self.live) = (Guidance::None, None);
         self.undo_stack = UndoStack::default();
