@@ -5,8 +5,6 @@
 pub mod graph;
 #[path = "../../../tests/support/random.rs"]
 pub mod random;
-#[path = "../../../tests/support/run_view.rs"]
-pub mod run_view;
 #[path = "../../../tests/support/stopwatch.rs"]
 pub mod stopwatch;
 #[path = "../../../tests/support/runs.rs"]
