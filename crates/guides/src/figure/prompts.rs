@@ -325,10 +325,10 @@ fn a_figure_has_only_the_columns_that_its_block_names() {
 fn a_figure_can_leave_out_the_ballots_in_its_cells_and_messages() {
     let has_ballot = |omit: &str| {
         let block = format!(
-            "algorithm: paxos\nscenario: majority-of-votes\nfrom: 1\nto: 6\nstate: accepted\n{omit}caption: A.\n1 request: B.\n"
+            "algorithm: paxos\nscenario: majority-of-votes\nwith: --variant own-value --replace-script \"0ms split C\" --script \"0ms propose 1 at A\"\nfrom: 1\nto: 4\nstate: accepted\n{omit}caption: A.\n4 accept: B.\n"
         );
         let mut player = open(&spec_of(&FigureBlock::read(&block, 1, &mut Default::default()).unwrap()).unwrap());
-        go_to(&mut player, 6);
+        go_to(&mut player, 4);
         format!("{:?}", live_picture(&player, Screen::Laptop, SIZE).items).contains("(1, A)")
     };
     assert_eq!(["omit: phases\n", "omit: phases, tags\n"].map(has_ballot), [true, false]);
