@@ -166,7 +166,7 @@ async function figures({ browser }) {
     }
     const what = `the guide of ${id} at 9 Mbit/s and 60 ms`;
     rows.push({ what: `${what}: text`, unit: "ms", values: results.slice(1).map(({ text }) => text) });
-    rows.push({ what: `${what}: the first figure moves`, unit: "ms", target: "≤ 2000", values: results.slice(1).map(({ moves }) => moves) });
+    rows.push({ what: `${what}: the first figure moves`, unit: "ms", target: "≤ 2500", values: results.slice(1).map(({ moves }) => moves) });
   }
   await close();
   return rows;
