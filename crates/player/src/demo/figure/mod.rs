@@ -89,10 +89,23 @@ pub fn as_written(shown: &Shown) -> Option<&FigureSpec> {
     experiment::scripted(shown).filter(|it| shown.playback.event <= it.ends_at)?.figure.as_deref()
 }
 
+/// Whether such a figure has paused on its caption.
+pub(crate) fn rests_at_ending(shown: &Shown) -> bool {
+    !shown.playback.playing && as_written(shown).is_some_and(|it| it.steps.last() == Some(&shown.playback.event))
+}
+
 /// Leaves out the messages that the figure's author has hidden. At the ending, the Timeline shows all of the steps.
 pub(crate) fn add_figure_marks(shown: &Shown, options: &mut RunOptions) {
-    let Some(figure) = as_written(shown).filter(|figure| figure.view == FigureView::Diagram) else { return };
+    let Some(figure) = current(shown).filter(|figure| figure.view == FigureView::Diagram) else { return };
     if shown.picture() != Picture::Timeline {
+        return;
+    }
+    if as_written(shown).is_none() {
+        // A move can make any later message matter, but it doesn't change the past.
+        let run = shown.recording();
+        let Some(first_move) = run.decisions().first() else { return };
+        let is_past = |serial: &u32| run.message(*serial).is_some_and(|message| message.ended <= first_move.after);
+        options.hidden_messages = figure.hidden_messages.iter().copied().filter(is_past).collect();
         return;
     }
 

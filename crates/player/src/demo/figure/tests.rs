@@ -65,6 +65,18 @@ fn it_tells_its_written_steps_and_rests_on_its_caption() {
 }
 
 #[test]
+fn play_at_its_ending_starts_over() {
+    for reduces_motion in [false, true] {
+        let mut player = broadcast(&[]);
+        player.view.reduces_motion = reduces_motion;
+        go_to(&mut player, 8);
+        player.handle(PlaybackMessage::TogglePlay);
+        assert!(player.playback.playing && player.playback.event < 2);
+        assert_eq!(play_to_rest(&mut player).last().unwrap(), CAPTION);
+    }
+}
+
+#[test]
 fn a_move_makes_a_what_if_without_the_written_words_until_it_is_undone() {
     let mut player = broadcast(&[]);
     crash_b(&mut player);
@@ -78,7 +90,7 @@ fn a_move_makes_a_what_if_without_the_written_words_until_it_is_undone() {
 }
 
 #[test]
-fn a_hidden_message_is_drawn_only_after_a_move() {
+fn a_hidden_message_is_drawn_only_after_a_move_that_can_affect_it() {
     let has_message = |player: &Player| picture(player).hits.iter().any(|hit| hit.id == HitTarget::Message(1));
     let (mut whole, mut thinned) = (broadcast(&[]), broadcast(&[1]));
     for event in [2, 8] {
@@ -86,8 +98,14 @@ fn a_hidden_message_is_drawn_only_after_a_move() {
         go_to(&mut thinned, event);
         assert!(has_message(&whole) && !has_message(&thinned), "at {event}");
     }
+    for player in [&mut whole, &mut thinned] {
+        player.handle(ActMessage::Action(Action::Fault(Fault::Crash { process: ProcessId(1) })));
+    }
+    assert!(has_message(&whole) && !has_message(&thinned), "it had arrived before the move");
+
+    let mut thinned = broadcast(&[1]);
     crash_b(&mut thinned);
-    assert!(has_message(&thinned));
+    assert!(has_message(&thinned), "it was in flight");
 }
 
 #[test]

@@ -8,6 +8,7 @@ use super::clock::{end_hold, move_to};
 use super::experiment;
 use super::headline::{hold, tell, tell_latest, told};
 use super::open::{continue_run, leave_experiment, open, open_story, start_again};
+use crate::demo::figure;
 use crate::model::Time;
 use crate::player::interfere::act::update_act;
 use crate::player::lookup::time_of;
@@ -58,6 +59,11 @@ pub(crate) fn intercept(player: &mut Player, message: &PlayerInput) -> bool {
         end_hold(player);
     }
     match message {
+        PlayerInput::Playback(PlaybackMessage::TogglePlay) if figure::rests_at_ending(player) => {
+            // The guide says nothing about what comes next, so Play starts over, even with reduced motion.
+            replay(player);
+            player.playback.playing = true;
+        }
         PlayerInput::Playback(PlaybackMessage::TogglePlay) => {
             player.update_playback(PlaybackMessage::TogglePlay);
             // A picture that stands still should have the sentence that belongs to it.
@@ -66,11 +72,7 @@ pub(crate) fn intercept(player: &mut Player, message: &PlayerInput) -> bool {
                 tell(player, event);
             }
         }
-        PlayerInput::Playback(PlaybackMessage::Replay) => {
-            player.replay();
-            // Even at the start, the first sentence gets its hold again.
-            player.live.iter_mut().for_each(|live| live.position = None);
-        }
+        PlayerInput::Playback(PlaybackMessage::Replay) => replay(player),
         PlayerInput::Playback(PlaybackMessage::Newest) => update_playground(player, PlayMessage::GoLive),
         PlayerInput::Playback(PlaybackMessage::Step(steps)) => {
             player.update_playback(PlaybackMessage::Step(*steps));
@@ -152,6 +154,12 @@ fn discard_lookahead(player: &mut Player) {
             player.selection.selection = Selection::Nothing;
         }
     }
+}
+
+fn replay(player: &mut Player) {
+    player.replay();
+    // Even at the start, the first sentence gets its hold again.
+    player.live.iter_mut().for_each(|live| live.position = None);
 }
 
 fn is_any_down(world: &World) -> bool {
