@@ -11,7 +11,8 @@ pub(super) fn describe(table: &StateTable, names: ProcessNames<'_>) -> String {
         let cells = in_columns.chain(row.pairs.iter().map(|(name, cell)| (*name, cell)));
         let cells = cells.map(|(name, cell)| (name, cell.content.to_string())).filter(|(_, value)| !value.is_empty());
         let values: String = cells.map(|(name, value)| format!("; {name}: {value}")).collect();
-        sentences.push(format!("{}, {}{values}.", names.of(row.process), row.role));
+        let role = if row.role.is_empty() { String::new() } else { format!(", {}", row.role) };
+        sentences.push(format!("{}{role}{values}.", names.of(row.process)));
     }
     sentences.join(" ")
 }
