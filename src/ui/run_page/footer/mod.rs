@@ -39,11 +39,15 @@ pub fn bar(session: &Session, buttons: HostButtons, dispatch: &Callback<Input>) 
     html! {
         <footer class="foot bar">
             <div class="bar-track">
-                { small_button("Replay", GlyphKind::IconTurn, on_click_send(dispatch, PlaybackMessage::Replay)) }
+                <button type="button" class="bar-small" aria-label="Replay" onclick={on_click_send(dispatch, PlaybackMessage::Replay)}>
+                    { sized_icon(GlyphKind::IconTurn, 16, "") }<span class="only-wide">{ "Replay" }</span>
+                </button>
                 { track::track(session.calm_run(), dispatch) }
                 <div class="bar-extras">
                     { buttons.extras }
-                    if can_undo { { small_button("Undo", GlyphKind::IconBack, on_click_send(dispatch, BranchMessage::Undo)) } }
+                    if can_undo {
+                        <button type="button" class="bar-small" onclick={on_click_send(dispatch, BranchMessage::Undo)}>{ "Undo" }</button>
+                    }
                 </div>
             </div>
             // The Tab key goes from the host's extras straight to its last button, which the style sheet moves to the end.
@@ -53,14 +57,5 @@ pub fn bar(session: &Session, buttons: HostButtons, dispatch: &Callback<Input>) 
                 if has_moves { { moves::buttons(session, dispatch) } }
             </div>
         </footer>
-    }
-}
-
-/// A button beside the track. A phone shows only its icon.
-fn small_button(label: &'static str, glyph: GlyphKind, onclick: Callback<MouseEvent>) -> Html {
-    html! {
-        <button type="button" class="bar-small" aria-label={label} {onclick}>
-            { sized_icon(glyph, 16, "") }<span class="only-wide">{ label }</span>
-        </button>
     }
 }
