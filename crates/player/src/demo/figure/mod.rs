@@ -91,7 +91,8 @@ pub fn as_written(shown: &Shown) -> Option<&FigureSpec> {
 
 /// Whether such a figure has paused on its caption.
 pub(crate) fn rests_at_ending(shown: &Shown) -> bool {
-    !shown.playback.playing && as_written(shown).is_some_and(|it| it.steps.last() == Some(&shown.playback.event))
+    let is_still = !shown.playback.playing && shown.playback.waited == 0;
+    is_still && experiment::scripted(shown).is_some_and(|it| it.figure.is_some() && it.ends_at == shown.playback.event)
 }
 
 /// Leaves out the messages that the figure's author has hidden. At the ending, the Timeline shows all of the steps.
@@ -101,11 +102,7 @@ pub(crate) fn add_figure_marks(shown: &Shown, options: &mut RunOptions) {
         return;
     }
     if as_written(shown).is_none() {
-        // A move can make any later message matter, but it doesn't change the past.
-        let run = shown.recording();
-        let Some(first_move) = run.decisions().first() else { return };
-        let is_past = |serial: &u32| run.message(*serial).is_some_and(|message| message.ended <= first_move.after);
-        options.hidden_messages = figure.hidden_messages.iter().copied().filter(is_past).collect();
+        options.hidden_messages = figure.hidden_messages.iter().copied().filter(|it| is_settled(shown, *it)).collect();
         return;
     }
 
@@ -117,4 +114,13 @@ pub(crate) fn add_figure_marks(shown: &Shown, options: &mut RunOptions) {
         options.kept_in_view.extend(figure.steps.iter().copied());
         options.is_to_scale = figure.is_to_scale;
     }
+}
+
+/// Whether a message had ended, just as it was written, before the run left the figure. Any other one may matter now.
+fn is_settled(shown: &Shown, serial: u32) -> bool {
+    let Some(experiment) = experiment::current(shown) else { return false };
+    let run = shown.recording();
+    let left_at = run.decisions().first().map_or(experiment.ends_at, |first_move| first_move.after);
+    let written = experiment.story.rehearsal.as_ref().and_then(|written| written.message(serial));
+    written.is_some_and(|written| written.ended <= left_at && run.message(serial) == Some(written))
 }

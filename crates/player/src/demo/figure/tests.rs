@@ -73,6 +73,8 @@ fn play_at_its_ending_starts_over() {
         player.handle(PlaybackMessage::TogglePlay);
         assert!(player.playback.playing && player.playback.event < 2);
         assert_eq!(play_to_rest(&mut player).last().unwrap(), CAPTION);
+        player.handle(PlaybackMessage::TogglePlay);
+        assert!(player.playback.playing && player.playback.event < 2, "after it has played there");
     }
 }
 
@@ -93,7 +95,7 @@ fn a_move_makes_a_what_if_without_the_written_words_until_it_is_undone() {
 fn a_hidden_message_is_drawn_only_after_a_move_that_can_affect_it() {
     let has_message = |player: &Player| picture(player).hits.iter().any(|hit| hit.id == HitTarget::Message(1));
     let (mut whole, mut thinned) = (broadcast(&[]), broadcast(&[1]));
-    for event in [2, 8] {
+    for event in [2, 8, 9] {
         go_to(&mut whole, event);
         go_to(&mut thinned, event);
         assert!(has_message(&whole) && !has_message(&thinned), "at {event}");
